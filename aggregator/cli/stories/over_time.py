@@ -14,10 +14,16 @@ MAX_BAR_WIDTH = 40
 
 
 def print_histogram(
-    index: Index, query: Node, clock: Clock, unit: Unit, date_range: Between, output_format: str
+    index: Index,
+    query: Node,
+    clock: Clock,
+    unit: Unit,
+    date_range: Between,
+    output_format: str,
+    stand_ins: Sequence[str] = (),
 ) -> None:
     """Print the count for each period, oldest first. Raises BadInput if there are too many periods."""
-    periods = count_over_time(index, query, clock, unit, date_range)
+    periods = count_over_time(index, query, clock, unit, date_range, stand_ins)
     if output_format == "table":
         print_lines(_bar_chart(periods, unit))
     elif output_format == "csv":

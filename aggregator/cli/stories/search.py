@@ -174,7 +174,7 @@ def search_stories(
         outlets = find_outlet_names(index, (hit.story for hit in shown_hits if output_format == "table"))
         if over:
             date_range = parse_date_range(since, until, clock)
-            print_histogram(index, result.search.query, clock, over, date_range, output_format)
+            print_histogram(index, result.search.query, clock, over, date_range, output_format, result.search.stand_ins)
         else:
             reasons = explain_scores(index, result) if explain else {}
             _print_result(result, output_format, clock, names, reasons, outlets)

@@ -66,12 +66,15 @@ def compile_query(node: Node, depth: int = 0) -> Query:
             return _compile_text(node)
 
 
-def without_duplicates(query: Query) -> Query:
+def without_duplicates(query: Query, stand_ins: Sequence[str] = ()) -> Query:
     """Extends a plain bool query in place of wrapping it, because nesting makes a search slower."""
+    excluded = _IS_DUPLICATE
+    if stand_ins:
+        excluded = {"bool": {"filter": excluded, "must_not": {"ids": {"values": list(stand_ins)}}}}
     clauses = query.get("bool")
     if clauses is None or "boost" in clauses:
-        return {"bool": {"must": [query], "must_not": [_IS_DUPLICATE]}}
-    return {"bool": {**clauses, "must_not": [*clauses.get("must_not", ()), _IS_DUPLICATE]}}
+        return {"bool": {"must": [query], "must_not": [excluded]}}
+    return {"bool": {**clauses, "must_not": [*clauses.get("must_not", ()), excluded]}}
 
 
 def _compile_scoring(node: Scored, depth: int) -> Query:
@@ -121,6 +124,9 @@ def _all_of(parts: Sequence[Node], depth: int) -> Query:
 def _any_of(parts: Sequence[Node], depth: int) -> Query:
     if not parts:
         return _MATCH_NONE
+    ids = [replace_surrogates(part.value) for part in parts if isinstance(part, Exact) and part.field == "id"]
+    if len(ids) == len(parts):  # one clause, however many there are
+        return _filter({"ids": {"values": ids}})
     return {"bool": {"should": [compile_query(part, depth + 1) for part in parts], "minimum_should_match": 1}}
 
 

@@ -192,7 +192,7 @@ def _in_point_in_time(body: dict[str, Any], pit_id: str) -> dict[str, Any]:
 def _request_body(search: Search) -> dict[str, Any]:
     query = compile_query(search.query)
     body: dict[str, Any] = {
-        "query": without_duplicates(query) if search.deduplicated else query,
+        "query": without_duplicates(query, search.stand_ins) if search.deduplicated else query,
         "size": 0,
         "track_total_hits": True,
         "aggs": {field: _terms_aggregation(field, FACET_SIZE) for field in search.facets},
@@ -201,7 +201,7 @@ def _request_body(search: Search) -> dict[str, Any]:
         return body
     body["sort"] = _BEST_FIRST if _is_ranked(search) else _NEWEST_FIRST
     body["size"] = search.limit if search.after is None else search.limit + 1  # the extra hit reveals a next page
-    if search.deduplicated and not search.facets:
+    if search.deduplicated and not search.facets and not search.stand_ins:
         # A post filter is a third faster when thousands of stories match, but facets would count the duplicates.
         body |= {"query": query, "post_filter": NOT_DUPLICATE}
     return body

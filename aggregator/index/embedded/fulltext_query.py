@@ -56,9 +56,9 @@ def compile_query(node: Node, snapshot: FulltextSnapshot) -> Query:
         raise BadInput(f"the search cannot be answered: {error}; make it simpler") from error
 
 
-def without_duplicates(query: Query) -> Query:
-    """Exclude stories that duplicate another."""
-    return _all_of([query], excluded=[_is_duplicate()])
+def without_duplicates(query: Query, stand_ins: Sequence[str] = ()) -> Query:
+    """Exclude stories that duplicate another, except those with these ids."""
+    return _all_of([query], excluded=[_all_of([_is_duplicate()], [_term("id", id) for id in stand_ins])])
 
 
 def not_newer_than(query: Query, recency: int) -> Query:

@@ -47,7 +47,7 @@ class EmbeddedSearcher:
         snapshot = self._snapshots.get(snapshot_id) or current
         query = compile_query(search.query, snapshot)
         if search.deduplicated:
-            query = without_duplicates(query)
+            query = without_duplicates(query, search.stand_ins)
         if search.limit <= 0 and not search.facets:
             return IndexResponse(snapshot.total(query), ())
 

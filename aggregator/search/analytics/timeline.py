@@ -1,6 +1,6 @@
 """The number of stories by hour, day or week, in a time zone."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from typing import Literal
@@ -8,7 +8,7 @@ from typing import Literal
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.query.local_days import HAS_DATE_ONLY, to_stored_date
-from aggregator.query.nodes import Between, Node, Not, all_of
+from aggregator.query.nodes import Between, Node, Not, all_of, match_ids
 from aggregator.text.days import Clock
 
 Unit = Literal["hour", "day", "week"]
@@ -27,10 +27,13 @@ class Period:
     stories: int
 
 
-def count_over_time(index: Index, query: Node, clock: Clock, unit: Unit, between: Between = EVER) -> tuple[Period, ...]:
+def count_over_time(
+    index: Index, query: Node, clock: Clock, unit: Unit, between: Between = EVER, stand_ins: Sequence[str] = ()
+) -> tuple[Period, ...]:
     """The number of matching stories in each period, the earliest first. The first and last periods are complete.
 
     between: an open end means now, and an open start DEFAULT_RANGES before the end. A week starts on Monday.
+    stand_ins: the ids of duplicates that count too.
 
     Raises BadInput if there are too many periods.
     """
@@ -44,11 +47,16 @@ def count_over_time(index: Index, query: Node, clock: Clock, unit: Unit, between
         if len(borders) > MAX_PERIODS:
             raise BadInput(f"there are more than {MAX_PERIODS} {unit}s in that time; ask for a shorter one")
     dates = [to_stored_date(border, clock.zone) for border in borders]
-    if unit == "hour" or dates == borders:
-        counts = index.timeline(query, borders)
-    else:
-        with_time = index.timeline(all_of(query, Not(HAS_DATE_ONLY)), borders)
-        counts = tuple(map(sum, zip(with_time, index.timeline(all_of(query, HAS_DATE_ONLY), dates), strict=True)))
+    parts = [(query, borders)]
+    if unit != "hour" and dates != borders:
+        parts = [(all_of(query, Not(HAS_DATE_ONLY)), borders), (all_of(query, HAS_DATE_ONLY), dates)]
+    rows = [index.timeline(*part) for part in parts]
+    for part, periods in parts if stand_ins else ():
+        sites = index.top_values(
+            all_of(part, match_ids(stand_ins)), "site", len(stand_ins), periods, deduplicated=False
+        )
+        rows += [site.over for site in sites]
+    counts = map(sum, zip(*rows, strict=True))
     return tuple(Period(start.astimezone(clock.zone), count) for start, count in zip(borders[:-1], counts, strict=True))
 
 

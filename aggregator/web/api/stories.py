@@ -40,7 +40,7 @@ def get_search_timeline(params: Annotated[SearchTimelineParams, Query()], contex
     The default range is the last 48 hours, 30 days or 26 weeks. The default time zone is the server's TIMEZONE.
     """
     result = run_search(params, context, limit=0, highlighted=False, is_by_event=False)
-    return build_timeline(context, result.search.query, params, params)
+    return build_timeline(context, result.search.query, params, params, result.search.stand_ins)
 
 
 @router.get("/stories/{key}", responses=documented("story", 404), summary="One story with its revisions")

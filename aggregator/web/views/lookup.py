@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Protocol, cast
 
 from aggregator.errors import AggregatorError
@@ -72,7 +73,7 @@ def claim_counts(context: AppContext, result: SearchResult) -> tuple[FacetCount,
     counts = []
     for value, name in CLAIM_FILTER_NAMES.items():
         query = all_of(result.search.query, Exact("is", value))
-        if total := context.index.search(Search(query, limit=0, deduplicated=result.search.deduplicated)).total:
+        if total := context.index.search(replace(result.search, query=query, limit=0, after=None, facets=())).total:
             counts.append(FacetCount(value, name, total))
     return tuple(counts)
 

@@ -29,10 +29,12 @@ class Timeline:
     periods: tuple[Period, ...]
 
 
-def build_timeline(context: AppContext, query: Node, time: TimeRangeParams, periods: PeriodParams) -> Timeline:
+def build_timeline(
+    context: AppContext, query: Node, time: TimeRangeParams, periods: PeriodParams, stand_ins: tuple[str, ...] = ()
+) -> Timeline:
     """The number of matching stories in each period of the time range. Raises BadInput."""
     clock = _in_timezone(context.now(), periods.timezone)
-    counts = count_over_time(context.index, query, clock, periods.unit, time.between(clock))
+    counts = count_over_time(context.index, query, clock, periods.unit, time.between(clock), stand_ins)
     return Timeline(periods.unit, str(clock.zone), counts)
 
 
