@@ -36,9 +36,9 @@ _PHRASE_OR_PROXIMITY = re.compile(
     r'"[^"]*"|(?<=\s)((?i:o?near|pre|adj|[wn])/(?:\d+f?|[sp])|(?i:around)\(\d+\)'
     r'|(?:NEAR|ADJ)[:~]?\d+|(?<=[")] )NEAR)(?=\s)'
 )
-_WILDCARD = re.compile(r"\w{2}\*(?![\w*])|\s\*\s")  # but not a censored word
+QUOTED_WILDCARD = re.compile(r"(?<!\S)(\w{2,}\*|\*)(?!\S)")  # but not a censored word
 _PROXIMITY_NOTE = 'Operators such as NEAR/5 are read as AND. For words close together, write "red carpet"~5.'
-_WILDCARD_NOTE = "A * inside quotes is ignored. Put that word outside the quotes."
+_WILDCARD_NOTE = "A * splits a phrase in quotes, so its parts may be anywhere in a story."
 _NOT_NOTE = "'not' was taken as a word. To exclude what follows it, write NOT."
 FOREIGN_SYNTAX_NOTES = (_PROXIMITY_NOTE, _WILDCARD_NOTE, _NOT_NOTE)
 _COMMA_BEFORE_OR = re.compile(r",(?= [^,]+(?:, [^,]+)*,? or )")  # "boat, horse or ferry"
@@ -68,7 +68,7 @@ def note_foreign_syntax(text: str) -> Iterator[str]:
     parts = text.split('"')
     if any(_PHRASE_OR_PROXIMITY.findall(text)):
         yield _PROXIMITY_NOTE
-    if any(map(_WILDCARD.search, parts[1:-1:2])):
+    if any(map(QUOTED_WILDCARD.search, parts[1:-1:2])):
         yield _WILDCARD_NOTE
     if re.search(r'[")] not | not ["(]', '""'.join(parts[::2])):
         yield _NOT_NOTE

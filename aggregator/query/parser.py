@@ -24,7 +24,7 @@ from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.lucene import parse_lucene
 from aggregator.query.names import MAX_NAME_WORDS, OPERATORS, group_names
 from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Phrase, Prefix, TextField, Words, any_of
-from aggregator.query.normalize import normalize_query, note_foreign_syntax
+from aggregator.query.normalize import QUOTED_WILDCARD, normalize_query, note_foreign_syntax
 from aggregator.query.stop_words import drop_stop_words_at_operators
 
 MAX_QUERY_CHARS = 4_000
@@ -198,6 +198,9 @@ class _TreeBuilder:
             raise _QueryTooComplex(f"it has more than {MAX_TERMS} terms")
 
     def _phrase(self, text: str, slop: int, field: TextField | None) -> Node | None:
+        if len(parts := QUOTED_WILDCARD.split(text)) > 1:
+            phrases = [self._phrase(part, slop, field) for part in parts[::2]]
+            return _join_and([*phrases, *(self._wildcard(part, field) for part in parts[1::2])])
         if not slop:
             self._count_terms(len(words(text)))
             return Phrase(text.strip(), field=field, is_exact=True) if words(text) else None
