@@ -54,6 +54,8 @@ def test_a_phrase_of_stems_has_no_other_spellings():
         ("breakup", "break up", True),
         ("cant", "can't", True),
         ("us open", "u.s open", True),
+        ("tj", "t j", True),
+        ("t.j", "t j", True),
         ("2000", "2,000", True),
         ("shell", "she'll", False),
         ("heat", "he at", False),
