@@ -4,11 +4,13 @@ import json
 import tempfile
 from collections.abc import Collection, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
+from functools import cache
 from hashlib import blake2b
 from pathlib import Path
 from typing import Self
+from zoneinfo import available_timezones
 
 from aggregator.digest.edition import Edition
 from aggregator.digest.selection import LATE_DAYS, DayStories
@@ -61,8 +63,7 @@ class DigestStore:
     watch: tuple[str, ...] = ()
 
     def path(self, day: date) -> Path:
-        series = "\n".join((self.timezone, *sorted(self.people), *self.watch))
-        return self.folder / FOLDER / blake2b(series.encode(), digest_size=8).hexdigest() / f"{day.isoformat()}.json"
+        return self.folder / FOLDER / self._series_id(self.timezone) / f"{day.isoformat()}.json"
 
     def load(self, day: date) -> StoredDigest | None:
         """Return the digest of a day, or None if it has none. Raises BadInput if it can't be read."""
@@ -92,11 +93,28 @@ class DigestStore:
         ids: set[str] = set()
         for ago in range(1, LATE_DAYS + 1):
             with suppress(BadInput):
-                if digest := self.load(day - timedelta(days=ago)):
+                if digest := self._load_earlier(day - timedelta(days=ago)):
                     ids |= digest.edition.shown_ids
         return tuple(sorted(ids))
 
     def reported_around(self, day: date) -> Mapping[date, Collection[str]]:
         """The ids reported by the digests within LATE_DAYS of a day. Only those can share stories with it."""
         days = (day + timedelta(days=offset) for offset in range(-LATE_DAYS, LATE_DAYS + 1) if offset)
-        return {other: digest.told for other in days if (digest := self.load(other))}
+        digests = {other: self._load_earlier(other) if other < day else self.load(other) for other in days}
+        return {other: digest.told for other, digest in digests.items() if digest}
+
+    def _load_earlier(self, day: date) -> StoredDigest | None:
+        """Also from before a change of the time zone, so that the hours between the two midnights are covered once."""
+        if digest := self.load(day):
+            return digest
+        series = {path.parent.name for path in (self.folder / FOLDER).glob(f"*/{day.isoformat()}.json")}
+        zone = next((zone for zone in _list_zones() if self._series_id(zone) in series), None) if series else None
+        return replace(self, timezone=zone).load(day) if zone else None
+
+    def _series_id(self, timezone: str) -> str:
+        return blake2b("\n".join((timezone, *sorted(self.people), *self.watch)).encode(), digest_size=8).hexdigest()
+
+
+@cache
+def _list_zones() -> list[str]:
+    return sorted(available_timezones())
