@@ -6,15 +6,14 @@ from dataclasses import replace
 
 from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
-from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS
+from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS, is_reversal
 from aggregator.ranking.events import WeightedEvent, group_by_event
 from aggregator.ranking.headline import topic_words
 from aggregator.ranking.repeats import is_denial
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.ranking.wording import MAX_CHARS, Wording, has_wording, stems
+from aggregator.ranking.wording import MAX_CHARS, has_wording, stems
 
-_WORDINGS: tuple[Wording, ...] = ("reversal", "confirmation")
-TURNS = MAJOR_HAPPENINGS | {"health", "denied", *_WORDINGS}
+TURNS = MAJOR_HAPPENINGS | {"health", "denied", "reversal", "confirmation"}
 DENIAL_WEIGHT = 4.0  # at least: readers who got a claim should get its denial, even if only one outlet has it
 
 
@@ -38,15 +37,16 @@ def _with_new_turn(stories: Sequence[Story], known: Sequence[Story]) -> tuple[St
 
 def _find_turns(story: Story) -> set[str]:
     """What the headline reports, whether it reverses or confirms something, and the status of the story's claim."""
-    wordings = (wording for wording in _WORDINGS if has_wording(story.title, wording))
+    wordings = {"reversal": is_reversal(story.title), "confirmation": has_wording(story.title, "confirmation")}
     status = story.main_claim.status if story.evidence and story.main_claim else None
-    return set(filter(None, (*news_happenings(story), *wordings, status)))
+    return set(filter(None, (*news_happenings(story), *filter(wordings.get, wordings), status)))
 
 
 def _with_new_words(stories: Sequence[Story], known: Sequence[Story]) -> tuple[Story, ...]:
-    """Those that agree with most of the others on new words, such as "found safe"."""
+    """Those that agree with most of the others on new words, such as "found safe". A lone outlet needs no second."""
     known_words = {word for story in known for text in (story.title, story.body[:MAX_CHARS]) for word in stems(text)}
     counts = Counter(word for story in stories for word in topic_words(story) - known_words)
     new_words = {word for word, count in counts.items() if 2 * count > len(stories)}
     agreeing = tuple(story for story in stories if len(topic_words(story) & new_words) >= MIN_NEW_WORDS)
-    return agreeing if len({story.site for story in agreeing}) >= MIN_OUTLETS else ()
+    outlets = {story.site for story in (*stories, *known)}
+    return agreeing if len({story.site for story in agreeing}) >= min(MIN_OUTLETS, len(outlets)) else ()
