@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime, time
 from zoneinfo import ZoneInfo
 
 from aggregator.digest.edition import DigestEntry, Section
@@ -49,7 +48,7 @@ def build_entry(story: Story, role: str, zone: ZoneInfo) -> DigestEntry:
         url=story.url,
         outlet=outlet_name(story),
         authors=story.authors,
-        published=_local_published(story, zone),
+        published=story.local_time(zone) if story.published else None,
         is_day=story.published_precision == "day",
         role=role,
         excerpt=_complete_excerpt(story),
@@ -90,15 +89,6 @@ def _complete_excerpt(story: Story) -> str:
         return ""
     opening = excerpt(story.body, story.title)
     return opening if opening.startswith(summary.sentence) and not opening.endswith(("…", "...")) else summary.sentence
-
-
-def _local_published(story: Story, zone: ZoneInfo) -> datetime | None:
-    """A date without a time becomes local midnight."""
-    if story.published is None:
-        return None
-    if story.published_precision == "day":
-        return datetime.combine(story.published.date(), time(), zone)
-    return story.published.astimezone(zone)
 
 
 def _person_rank(person: str, stories: Sequence[Story]) -> tuple[int, int, str, str]:

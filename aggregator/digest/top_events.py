@@ -14,7 +14,7 @@ MAX_FOLLOWED_CANDIDATES = 30
 
 def find_top_events(index: Index, day: date, clock: Clock, reader: ReaderProfile = DEFAULT_READER) -> TopEvents:
     """The events that are likely to weigh most, and those about people whom the reader follows."""
-    query = all_of(period_query(*clock.span(day)), NEWS)
+    query = all_of(period_query(*clock.span(day), clock.zone), NEWS)
     buckets = index.top_values(query, "cluster", MAX_BUCKETS)  # without events that have only duplicates on this day
     weights = estimate_weights(index, query, buckets)
     candidates = choose_candidates(buckets, weights)

@@ -45,7 +45,8 @@ def day_teaser(context: AppContext, day: date, followed: Collection[str] = ()) -
             return _digest_teaser(events_digest(context, day))
         start, end = context.now().span(day)
         criteria = RankingCriteria(ReaderProfile.from_gazetteer(context.gazetteer), start=start)
-        events = rank_events(context.index, all_of(Between(start, end), NEWS), criteria, TEASER_BUDGET)
+        query = all_of(Between(start, end, zone=context.now().zone), NEWS)
+        events = rank_events(context.index, query, criteria, TEASER_BUDGET)
         language = main_language(story for event in events for story in event.stories)
         for event in events:
             if not all(is_foreign(story, language) for story in event.stories):
