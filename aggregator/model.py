@@ -250,7 +250,7 @@ class Edit:
     kind: `silent` if the page has no new notice about the change. `unverified` if it has none, but the change may
         be one of our own extraction.
     share: the share of words that are in only one of the two texts, 0..1.
-    is_minor: only a few words changed, and none is a name, a number or in the title.
+    is_minor: the title is the same, and so is the prose, but for a few words that are no names or numbers.
     """
 
     number: int

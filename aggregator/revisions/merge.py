@@ -91,10 +91,14 @@ def combine_stories(stored: Story, other: Story) -> Story:
 
 
 def retag(stored: Story, tagged: Story) -> Story:
-    """Copy the people and the claim of *tagged* into the stored story, unless its text has changed meanwhile."""
+    """Copy the people and the claim of *tagged* into the stored story, unless its text has changed meanwhile.
+
+    Its edits are measured again, by the current rules.
+    """
     if (stored.title, stored.body, stored.extra_text) != (tagged.title, tagged.body, tagged.extra_text):
         return stored
     tagged = without_corrections(tagged)
+    minor = {edit.number for edit in _find_edits(stored) if edit.is_minor}
     retagged = replace(
         without_corrections(stored),
         people=tagged.people,
@@ -102,6 +106,7 @@ def retag(stored: Story, tagged: Story) -> Story:
         names=tagged.names,
         main_claim=tagged.main_claim,
         evidence=tagged.evidence,
+        edits=tuple(replace(edit, is_minor=edit.is_minor or edit.number in minor) for edit in stored.edits),
     )
     return with_corrections(retagged, stored.corrections)
 

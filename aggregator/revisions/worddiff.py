@@ -8,6 +8,8 @@ from difflib import SequenceMatcher
 from itertools import groupby, islice
 from typing import Literal
 
+from aggregator.revisions.prose import changes_prose
+
 Op = Literal["same", "gone", "new"]
 
 MAX_PARAGRAPHS = 1000  # the rest of a longer text counts as one paragraph
@@ -47,14 +49,15 @@ def diff(before: str, after: str) -> tuple[DiffSegment, ...]:
 def measure_change(before: tuple[str, str], after: tuple[str, str]) -> tuple[float, bool]:
     """Compare two (title, body) pairs. Returns the share of words that differ, and whether the change is minor.
 
-    A minor change affects at most MINOR_SHARE of the words, and no name, number or word of the title.
+    A minor change leaves the title alone. It is outside the prose, or has few words and no name or number.
     """
     old, new = (Counter(_split_words(title) + _split_words(body)) for title, body in (before, after))
     changed_words = (old - new) + (new - old)
     share = changed_words.total() / max(1, old.total() + new.total())
     changes_title = set(_split_words(before[0])) != set(_split_words(after[0]))
     changes_name_or_number = any(not word.islower() for word in changed_words)
-    is_minor = share <= MINOR_SHARE and not changes_title and not changes_name_or_number
+    is_small = share <= MINOR_SHARE and not changes_name_or_number
+    is_minor = not changes_title and (is_small or not changes_prose(before[1], after[1]))
     return round(share, 4), is_minor
 
 

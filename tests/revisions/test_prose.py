@@ -1,0 +1,57 @@
+"""Only a change in a story's own prose marks it as edited without notice."""
+
+from dataclasses import replace
+
+import pytest
+
+from aggregator.model import Story
+from aggregator.revisions.marks import story_marks
+from aggregator.revisions.merge import merge_story, retag
+from tests.support.stories import make_story
+
+FIRST = "Nova Vale has bought an old ferry, and plans to live on it."
+MIDDLE = "The singer paid 40,000 pounds for the boat, according to its last owner."
+LAST = "She will move in when her tour ends in the spring."
+TEASER = "Milo Quill was seen leaving a bakery with three enormous cakes."
+STORY = (FIRST, MIDDLE, LAST)
+
+
+def fetch_twice(before: tuple[str, ...], after: tuple[str, ...]) -> Story:
+    stored = merge_story(None, make_story("ferry", "Vale buys a ferry", "\n\n".join(before)))
+    return merge_story(stored, make_story("ferry", "Vale buys a ferry", "\n\n".join(after), at=1))
+
+
+@pytest.mark.parametrize(
+    "after",
+    [
+        (FIRST, MIDDLE.replace("40", "90"), LAST),
+        (f"{FIRST} It leaks.", MIDDLE, LAST),
+        (FIRST, LAST),
+        (FIRST, "Nobody would tell us anything about a price.", LAST),
+        (*STORY, "Her agent has since called the deal off."),
+    ],
+)
+def test_changed_prose_is_marked(after: tuple[str, ...]) -> None:
+    assert [*story_marks(fetch_twice(STORY, after))] == ["silent"]
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        (STORY, ("Nova Vale arrives at a party in Lisbon last May.", *STORY)),
+        (STORY, (FIRST, "Presented by Quay Insurance.", MIDDLE, LAST)),
+        (STORY, (*STORY, "Get three months of our paper for the price of one!")),
+        ((*STORY, TEASER), (*STORY, "Ada Lind opens a hotel for retired racing horses.")),
+    ],
+)
+def test_changed_surroundings_give_a_revision_but_no_mark(before: tuple[str, ...], after: tuple[str, ...]) -> None:
+    story = fetch_twice(before, after)
+    assert story.revision == 2
+    assert not [*story_marks(story)]
+
+
+def test_retagging_removes_a_stored_false_mark() -> None:
+    story = fetch_twice(STORY, (*STORY, "Presented by Quay"))
+    stored = replace(story, edits=(replace(story.edits[0], is_minor=False),))
+    assert [*story_marks(stored)] == ["silent"]
+    assert retag(stored, stored) == story
