@@ -1,5 +1,7 @@
 """Turns a failed download into the short reason that the page log stores and the statistics count."""
 
+import re
+
 from scrapy.exceptions import (
     CannotResolveHostError,
     DownloadConnectionRefusedError,
@@ -25,6 +27,12 @@ REASONS: tuple[tuple[type[BaseException], str], ...] = (
 )
 # Scrapy raises IgnoreRequest for all of these, so only the message tells them apart.
 IGNORED: tuple[tuple[str, str], ...] = (("max redirections", "redirect loop"), ("offsite", "off site"))
+_TEMPORARY = re.compile(r"http (?:429|5\d\d)|timeout|dns|refused|cut off|reset|left alone|no network|stopped")
+
+
+def is_temporary(reason: str) -> bool:
+    """Whether a request that failed for this reason will probably work later."""
+    return bool(_TEMPORARY.fullmatch(reason))
 
 
 def failure_reason(failure_or_status: Failure | BaseException | int) -> str:

@@ -50,11 +50,14 @@ def after_failure(
 
 
 def should_retry_dead(record: PageRecord, now: datetime) -> bool:
-    """Whether a dead page that a feed still lists is worth another attempt.
+    """Whether a dead page or a removed story that a feed still lists is worth another attempt.
 
     Some sites list a story before its page exists. So each pause is as long as the page has been missing, up to a day.
     """
-    if record.dead in (None, TakedownRequested.reason) or record.story or record.checked is None:
+    if record.dead == TakedownRequested.reason or record.checked is None:
+        return False
+    was_missing = any(absence.at >= record.checked for absence in record.absences)
+    if not record.dead and (record.next_due or not was_missing):
         return False
     missing_for = record.checked - record.first_seen
     return now - record.checked >= min(max(missing_for, MIN_DEAD_PAUSE), MAX_PAUSE)

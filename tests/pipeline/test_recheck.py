@@ -106,4 +106,4 @@ def test_a_dead_page_that_is_still_listed_is_retried_with_backoff() -> None:
     assert pauses[:2] == [0.5, pytest.approx(2 / 3)]
     assert pauses == sorted(pauses)
     assert pauses[-1] == 24
-    assert not should_retry_dead(replace(record, story="s"), NOW + timedelta(days=99))
+    assert should_retry_dead(replace(record, story="s"), NOW + timedelta(days=99))

@@ -1,8 +1,25 @@
 """Crawls of a site whose posts and feeds change in between."""
 
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
+
+from aggregator.index import open_index
+from aggregator.model import Story
+from aggregator.query.nodes import Everything
 from tests.support.crawl_runner import CrawlRunner
-from tests.support.mock_blog import add_rss_feed
-from tests.support.mock_site import MockSite
+from tests.support.mock_blog import FULL_PIPELINE, Post, add_rss_feed, publish
+from tests.support.mock_site import MockResponse, MockSite
+
+NOW = datetime.now(UTC).replace(microsecond=0)
+HOUR = timedelta(hours=1)
+BUSY = MockResponse(b"busy", 503)
+
+
+def crawl_stories(runner: CrawlRunner, site: MockSite, hour: int) -> list[Story]:
+    """Crawl the site's feed so many hours from now, and return all stored stories."""
+    runner.crawl({"feeds": (site.url("/feed"),)}, [site.address], at=NOW + hour * HOUR, **FULL_PIPELINE)
+    with closing(open_index(runner.index)) as index:
+        return [*index.scan(Everything())]
 
 
 def test_each_new_headline_in_a_feed_causes_one_fetch(runner: CrawlRunner, site: MockSite) -> None:
@@ -12,3 +29,40 @@ def test_each_new_headline_in_a_feed_causes_one_fetch(runner: CrawlRunner, site:
         feed = add_rss_feed(site, "/feed", f"<item><title>{title}</title><link>{path}</link></item><!-- {poll} -->")
         fetches.append(len(runner.crawl({"feeds": (feed,)}, [site.address]).pages))
     assert fetches == [1, 0, 1, 0, 0]
+
+
+def test_an_undated_sitemap_comes_after_the_feed_and_from_both_ends(runner: CrawlRunner, site: MockSite) -> None:
+    post = Post(0, NOW - HOUR)
+    site.put("/map", "\n".join(site.url(site.add_story(f"/story/{number}")) for number in range(9)))
+    spec = {"feeds": (publish(site, "/feed", [post]),), "sitemaps": (site.url("/map"),)}
+    assert {*runner.crawl(spec, [site.address], MAX_STORIES_PER_CRAWL=3).paths} == {post.path, "/story/0", "/story/8"}
+
+
+def test_catching_up_continues_after_an_older_page_was_busy(runner: CrawlRunner, site: MockSite) -> None:
+    posts = [Post(number, NOW - (12 - number) * HOUR) for number in range(11)]
+    spec = {"feeds": (publish(site, "/feed", posts[:1]),)}
+    paths = runner.crawl(spec, [site.address]).paths
+    publish(site, "/feed", posts)
+    site.responses["/feed?paged=2"] = BUSY
+    paths += runner.crawl(spec, [site.address]).paths
+    publish(site, "/feed", posts)
+    paths += runner.crawl(spec, [site.address]).paths
+    assert set(paths) == {post.path for post in posts}
+
+
+def test_an_entry_with_an_old_date_is_fetched_only_if_it_is_new(runner: CrawlRunner, site: MockSite) -> None:
+    old, recent, misdated = Post(0, NOW - 3000 * HOUR), Post(1, NOW), Post(2, NOW - 2000 * HOUR)
+    spec = {"feeds": (publish(site, "/feed", [old, recent]),)}
+    runner.crawl(spec, [site.address])
+    publish(site, "/feed", [old, recent, misdated])
+    assert runner.crawl(spec, [site.address]).paths == [misdated.path]
+
+
+def test_a_removed_post_that_returns_unchanged_loses_its_mark(runner: CrawlRunner, site: MockSite) -> None:
+    post = Post(0, NOW)
+    publish(site, "/feed", [post])
+    crawl_stories(runner, site, 0)
+    site.responses[post.path] = MockResponse(b"gone", 410)
+    assert all(crawl_stories(runner, site, hour)[0].removed for hour in (2, 4, 30))
+    post.add_page(site)
+    assert crawl_stories(runner, site, 60)[0].removed is None

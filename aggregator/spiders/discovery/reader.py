@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from scrapy.http import Response
 
+from aggregator.fetch.reasons import is_temporary
 from aggregator.pipeline.script_pages import needs_javascript
 from aggregator.spiders.discovery import feeds, listings, sitemaps, wordpress
 from aggregator.spiders.discovery.activity import is_in_section
@@ -17,7 +18,7 @@ from aggregator.spiders.discovery.listings import ListingLinks
 from aggregator.spiders.discovery.recorder import LinkCounts, LinkRecorder
 from aggregator.spiders.discovery.scope import Scope, section_of
 from aggregator.spiders.discovery.site import Site, Source
-from aggregator.spiders.discovery.state import DiscoveryState
+from aggregator.spiders.discovery.state import DiscoveryState, hash_link
 from aggregator.text.urls import canonical, is_listing_like
 
 MAX_CATCH_UP_PAGES = 30  # of a feed after a gap; WordPress has 10 stories on each
@@ -30,6 +31,7 @@ class SourceReader:
     feed_links: the first page of each feed, by URL.
     has_gap: a feed has no item in common with its last version. unfilled: the URLs of those without older pages.
     unexpected_pages: those that came instead of a feed or sitemap, and may link to one.
+    gaps: the next value of `DiscoveryState.gaps`.
     """
 
     def __init__(self, spider: Site, fetcher: SourceFetcher, recorder: LinkRecorder, state: DiscoveryState) -> None:
@@ -40,6 +42,7 @@ class SourceReader:
         self.has_gap = False
         self.unfilled: list[str] = []
         self.unexpected_pages: list[Response] = []
+        self.gaps = dict(state.gaps)
         self._state = state
         self._fetched_feeds: set[str] = set()
         self._fetched_sitemaps: set[str] = set()
@@ -62,6 +65,8 @@ class SourceReader:
 
     def gap_start(self, feed: str) -> datetime | None:
         """The time from which a feed's stories may have been missed. None if that is unknown."""
+        if feed in self._state.gaps:
+            return self._state.gaps[feed]
         activity = self._state.activity.get(feed)
         last_poll = activity.newest if activity else self._state.worked
         return last_poll - OVERLAP if last_poll else None
@@ -97,16 +102,20 @@ class SourceReader:
         links = self.spider.resolve_feed_links(self._drop_placeholder_dates(parsed))
         if links and not any(link.is_external or self.spider.is_ours(link.url) for link in links):
             self.fetcher.record_failure(poll, url, "off site")  # the spec needs allowed_domains
-        counts = await self._add_links(poll, links)
+        counts = await self._add_links(poll, self._drop_old_dates_of_new_entries(url, links))
         if links and not any(map(self.recorder.is_recent, links)):
             return  # the clock may be ahead, so these links must not count as seen
         self.feed_links[url] = links
+        is_retry = self.gaps.pop(url, None) is not None
         if not self._state.has_gap(url, links):
             await self._read_older_pages(poll, response, counts)
             return
-        self.has_gap = True
+        self.has_gap |= not is_retry
         if not await self._catch_up(poll, url, response, links):
             self.unfilled.append(url)
+        if url in self.gaps:  # the next poll must find the same gap
+            del self.feed_links[url]
+            poll.forget_validators()
 
     def _keep_earlier_folders(self, poll: SourcePoll, feed: str) -> None:
         """Limit a section's feed that redirects to the whole site's to the folders that it had before, if any."""
@@ -121,7 +130,7 @@ class SourceReader:
             url = feeds.next_page_url(page.body, page.url)
             if url is None or not counts.stories or counts.unknown < counts.stories:
                 return
-            older = await self._fetch_older_page(url)
+            older = await self._fetch_older_page(SourcePoll(is_trial=True), url)
             if older is None:
                 return
             page, links = older
@@ -133,7 +142,10 @@ class SourceReader:
         listed = set(links)
         for _ in range(MAX_CATCH_UP_PAGES):
             url = feeds.next_page_url(page.body, page.url) or wordpress.older_page_url(page.body, page.url)
-            older = await self._fetch_older_page(url) if url else None
+            page_poll = SourcePoll(is_trial=True)
+            older = await self._fetch_older_page(page_poll, url) if url else None
+            if start and is_temporary(page_poll.reason) and self.recorder.is_recent(Link(feed, start)):
+                self.gaps[feed] = start
             if older is None or listed.issuperset(older[1]):  # a server may ignore the page number
                 return False
             page, links = older
@@ -144,8 +156,8 @@ class SourceReader:
                 return True
         return False
 
-    async def _fetch_older_page(self, url: str) -> tuple[Response, Sequence[Link]] | None:
-        poll = SourcePoll(is_trial=True)  # a failing page does not count against the feed
+    async def _fetch_older_page(self, poll: SourcePoll, url: str) -> tuple[Response, Sequence[Link]] | None:
+        """poll: a trial of its own, because a failing page does not count against the feed."""
         page = await self.fetcher.fetch(poll, url, accept=feeds.ACCEPT)
         if page is None:
             return None
@@ -218,6 +230,14 @@ class SourceReader:
     @property
     def _max_pages(self) -> int:
         return self.spider.listing_depth or self.spider.config.listing_depth
+
+    def _drop_old_dates_of_new_entries(self, feed: str, links: Sequence[Link]) -> Sequence[Link]:
+        """An entry that the feed did not have at the last poll is fetched, however old it claims to be."""
+        seen = set(self._state.seen.get(feed, ()))
+        misdated = {
+            link for link in links if seen and not self.recorder.is_recent(link) and hash_link(link) not in seen
+        }
+        return [replace(link, published=None) if link in misdated else link for link in links]
 
     def _drop_placeholder_dates(self, links: Sequence[Link]) -> Sequence[Link]:
         """Remove the dates if all items of a feed have the same old one, which means that the CMS knows none."""

@@ -232,6 +232,7 @@ class Discovery:
             worked=self.now if works else self._state.worked,
             domains=tuple(sorted(self.spider.moved_to)),
             seen=seen | hash_feed_items(self._reader.feed_links),
+            gaps={feed: start for feed, start in self._reader.gaps.items() if feed in urls_in_use},
             activity=activity | self._activity,
         )
         self._stats.pause_s = state.pause_s

@@ -38,6 +38,7 @@ class DiscoveryState:
     successor: a source that is polled too, because the others have gone quiet and it has new stories.
     undated: by URL of a possible successor, hashes of its undated links when the others went quiet.
     stale: a sentence for the health check if a source has fallen behind the others; otherwise empty.
+    gaps: by feed URL, since when stories are missing because one of its older pages failed for the moment.
     """
 
     spec: str = ""
@@ -52,6 +53,7 @@ class DiscoveryState:
     successor: Source | None = None
     undated: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     stale: str = ""
+    gaps: Mapping[str, datetime] = field(default_factory=dict)
 
     @classmethod
     def load(cls, index: Index, site: str, sources: Iterable[Source]) -> Self:
