@@ -66,6 +66,7 @@ class Page:
     headline: the rest of the feed or sitemap entry; None if the page was found in another way.
     outlet: the site that the story is credited to, if the feed of `site` only links to it; otherwise empty.
     is_history: it was fetched by another program, and imported from that program's archive.
+    parts: how many numbered pages of the story were merged into the body.
     """
 
     url: str
@@ -79,6 +80,7 @@ class Page:
     headline: Headline | None = None
     outlet: str = ""
     is_history: bool = False
+    parts: int = field(default=1, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -265,13 +267,14 @@ class Fetch:
     """A successful fetch of a story: its time, the hash of the text, and the notices on the page.
 
     is_unverified: its text and the next one may have been extracted in different ways, and a page to check that is
-    missing.
+    missing. parts: see `Page`.
     """
 
     at: datetime
     text_hash: str
     notices: tuple[Notice, ...] = ()
     is_unverified: bool = False
+    parts: int = field(default=1, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,7 +16,7 @@ from aggregator.errors import AggregatorError, ArchiveFull, BadSetting, IndexUna
 from aggregator.fetch.content_signals import SEARCH, ContentSignal
 from aggregator.index import Index, open_configured_index
 from aggregator.index.timing import with_timing
-from aggregator.model import Page, PageRecord, Story
+from aggregator.model import Fetch, Page, PageRecord, Story
 from aggregator.operations import crawl_history
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.crawl_history import TimingRecorder
@@ -243,6 +243,9 @@ class Run:
         if story.canonical_url == item.record.url:  # a replay may see the removal before the story
             story = replace(story, absences=item.record.absences)
         checked = await self._edits.check(replace(item, story=story))
+        if item.page.parts > 1 and all(fetch.at != story.fetched for fetch in checked.fetches):
+            fetch = Fetch(story.fetched, story.text_hash, story.notices, parts=item.page.parts)
+            checked = replace(checked, fetches=(*checked.fetches, fetch))
         stored = await self._writer.write_story(replace(item, story=checked))
         outcome = classify_outcome(story, stored)
         await self._finish_page(item, replace(item.record, story=stored.id, published=stored.published), outcome)

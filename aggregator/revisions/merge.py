@@ -112,8 +112,8 @@ def retag(stored: Story, tagged: Story) -> Story:
 
 
 def _merge_history(stored: Story | None, new: Story) -> Story:
-    is_unverified = any(fetch.is_unverified for fetch in new.fetches if fetch.at == new.fetched)
-    new_fetch = {new.fetched: Fetch(new.fetched, new.text_hash, new.notices, is_unverified)}
+    own_fetch = next((fetch for fetch in new.fetches if fetch.at == new.fetched), Fetch(new.fetched, ""))
+    new_fetch = {new.fetched: replace(own_fetch, text_hash=new.text_hash, notices=new.notices)}
     if stored is None:
         return _with_history(new, new_fetch, {})
     first_seen = min(stored.first_seen, new.first_seen)
@@ -206,10 +206,12 @@ def _with_removal_time(story: Story) -> Story:
 
 
 def _find_edits(story: Story) -> Iterator[Edit]:
-    """Compare each pair of consecutive texts of which both are stored."""
+    """Compare each pair of consecutive texts of which both are stored, unless one only lacks some pages."""
+    with_other_parts = {fetch.at for previous, fetch in pairwise(story.fetches) if fetch.parts != previous.parts}
     current = replace(as_revision(story), fetched=story.revised or story.fetched)
     for before, after in pairwise((*story.revisions, current)):
-        if after.number == before.number + 1:
+        is_partial = after.fetched in with_other_parts and before.title == after.title
+        if after.number == before.number + 1 and not is_partial:
             share, is_minor = measure_change((before.title, before.body), (after.title, after.body))
             yield Edit(after.number, after.fetched, _edit_kind(story, after.fetched), share, is_minor)
 

@@ -66,3 +66,16 @@ def test_a_removed_post_that_returns_unchanged_loses_its_mark(runner: CrawlRunne
     assert all(crawl_stories(runner, site, hour)[0].removed for hour in (2, 4, 30))
     post.add_page(site)
     assert crawl_stories(runner, site, 60)[0].removed is None
+
+
+def test_a_story_whose_second_page_is_sometimes_busy_has_no_edit(runner: CrawlRunner, site: MockSite) -> None:
+    post, ending = Post(0, NOW), "In the end, Nova Vale took the night train to Leeds with all her 12 trunks."
+    publish(site, "/feed", [post])
+    first = f'{site.responses[post.path].body.decode()}<p><a class="post-page-numbers" href="{post.path}/2">2</a></p>'
+    second = MockResponse(f"<article><p>{ending}</p></article>".encode())
+    for hour, response, comment in ((0, BUSY, "Wow"), (2, second, "Wow"), (7, BUSY, "Oh")):
+        site.put(post.path, f'{first}</article><div id="comments"><article>{comment}</article></div>')
+        site.responses[f"{post.path}/2"] = response
+        (story,) = crawl_stories(runner, site, hour)
+    assert story.body.endswith(ending)
+    assert not story.edits

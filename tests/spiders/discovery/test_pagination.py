@@ -17,6 +17,8 @@ URL = "https://news.example.com/2026/11/nova-vale-leaves"
         (URL, f"{URL}/3", None),
         (f"{URL}/2", URL, None),
         (URL, "//[x", None),
+        ("https://quay.example/?p=7", "/?p=7&#038;page=2", "https://quay.example/?p=7&page=2"),
+        ("https://quay.example/?p=7", "/?p=8&#038;page=2", None),
     ],
 )
 def test_the_next_page_of_a_story_has_its_path_and_the_next_number(url: str, href: str, expected: str | None) -> None:
