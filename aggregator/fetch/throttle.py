@@ -47,6 +47,7 @@ class HostThrottle:
         self._clock = clock
         self._sleep = sleep
         self._paused_until = float("-inf")
+        self._requested_until = float("-inf")
         self._last_start = float("-inf")
         self._total_pause_s = 0.0
         self._failures_in_a_row = 0
@@ -103,6 +104,12 @@ class HostThrottle:
         if pause_s > self._pause_max_s or self._total_pause_s > MAX_PAUSES * self._pause_max_s:
             self.give_up(f"it asks to wait for {pause_s:.0f} s")
         self.pause(pause_s)
+        self._requested_until = max(self._requested_until, now + pause_s)
+
+    @property
+    def requested_pause_s(self) -> float:
+        """What is left of the pause that the host has asked for."""
+        return max(0.0, self._requested_until - self._clock())
 
     def track_busy(self, is_busy: bool) -> None:
         """Call for each response. Gives up a host that keeps answering 429 or 503."""
@@ -129,6 +136,7 @@ class HostThrottles:
 
     def __init__(self, limit: int, pause_max_s: float, is_stopping: Callable[[], bool]) -> None:
         self.is_stopping = is_stopping
+        self.earlier_pauses: dict[str, float] = {}  # by host, when they end, in seconds since 1970
         self._limit = max(1, limit)
         self._pause_max_s = pause_max_s
         self._throttles: dict[str, HostThrottle] = {}
@@ -137,4 +145,10 @@ class HostThrottles:
         """The throttle of a "host:port", which is created on first use."""
         if slot not in self._throttles:
             self._throttles[slot] = HostThrottle(slot, self._limit, self._pause_max_s, self.is_stopping)
+            if slot in self.earlier_pauses:
+                self._throttles[slot].obey_retry_after(self.earlier_pauses[slot] - time.time())
         return self._throttles[slot]
+
+    def requested_pauses_s(self) -> dict[str, float]:
+        """By "host:port", what is left of the pauses that were asked for."""
+        return {slot: host.requested_pause_s for slot, host in self._throttles.items() if host.requested_pause_s}

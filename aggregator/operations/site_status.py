@@ -21,7 +21,8 @@ NETWORK_FAILURES = frozenset(
 BLOCKING_FAILURES = frozenset(
     {f"http {status}" for status in BLOCKED_STATUSES} | {"refuses programs", "robots", "search=no"}
 )
-SERVER_FAILURE = re.compile(r"http (?:429|5\d\d)")
+# A source fails with "robots unreachable" only if robots.txt has such a status.
+SERVER_FAILURE = re.compile(r"http (?:429|5\d\d)|robots unreachable|left alone")
 # Pages that a site may serve in place of every story.
 PLACEHOLDER_PAGES = (SoftError.reason, Consent.reason, LoginWall.reason, EmptyPage.reason)
 MIN_PLACEHOLDER_PAGES = 3
@@ -100,7 +101,7 @@ def site_status(counts: CrawlCounts) -> SiteStatus | None:
     if not reasons:
         return None
     is_overloaded = all(SERVER_FAILURE.fullmatch(reason) for reason in reasons)
-    return _failure_status(reasons, "busy" if is_overloaded else "no sources")
+    return "busy" if is_overloaded else _failure_status(reasons, "no sources")
 
 
 def _has_whole_story(counts: CrawlCounts) -> bool:

@@ -14,6 +14,7 @@ from aggregator.config import Config
 from aggregator.drops import Drop, Gone, SearchRefused, TakedownRequested
 from aggregator.errors import AggregatorError, ArchiveFull, BadSetting, IndexUnavailable
 from aggregator.fetch.content_signals import SEARCH, ContentSignal
+from aggregator.fetch.host_pauses import restore_pauses, save_pauses
 from aggregator.index import Index, open_configured_index
 from aggregator.index.timing import with_timing
 from aggregator.model import Fetch, Page, PageRecord, Story
@@ -40,6 +41,8 @@ from aggregator.store.lease import LeaseHeld, LeaseLost
 
 if TYPE_CHECKING:
     from scrapy.crawler import Crawler
+
+    from aggregator.fetch.throttle import HostThrottles
 
 log = logging.getLogger(__name__)
 _current: "Run | None" = None  # the run of this process
@@ -78,6 +81,7 @@ class Run:
         self._quarantine: ArchiveWriter | None = None
         self._quarantine_lock = Lock()
         self._unfinished: Counter[tuple[str, datetime]] = Counter()  # archived pages, by site and time of fetch
+        self._throttles: dict[str, HostThrottles] = {}  # by site
         self._removals = RemovalTracker()
         self._loop: asyncio.AbstractEventLoop | None = None
         self._leases = CrawlLeases(self.index, self._on_lease_lost, due)
@@ -124,6 +128,8 @@ class Run:
         """Release the site of a crawler that has ended. The last crawler closes the run."""
         self._holders.remove(crawler)
         site = crawler.spidercls.name
+        if (throttles := self._throttles.pop(site, None)) and not self.error:
+            save_pauses(self.index, throttles)
         self._leases.finish_site(site, self.site_counts[site], is_complete=is_finished and self.error is None)
         self._store_outlet_name(site, crawler.spidercls.__doc__)
         if not self._holders:
@@ -183,6 +189,11 @@ class Run:
             self.site_counts[site].held = str(held)
             return False
         return True
+
+    async def restore_pauses(self, site: str, throttles: "HostThrottles") -> None:
+        """Obey the Retry-After of earlier crawls, and store that of this one at its end. Raises IndexUnavailable."""
+        self._throttles[site] = throttles
+        await asyncio.to_thread(restore_pauses, self.index, throttles)
 
     async def start_workers(self) -> bool:
         """Start the worker processes. If a setting prevents that, stop the run and return False."""

@@ -3,8 +3,11 @@
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from aggregator.index import open_index
 from aggregator.model import Story
+from aggregator.operations.site_status import site_status
 from aggregator.query.nodes import Everything
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_blog import FULL_PIPELINE, Post, add_rss_feed, publish
@@ -79,3 +82,20 @@ def test_a_story_whose_second_page_is_sometimes_busy_has_no_edit(runner: CrawlRu
         (story,) = crawl_stories(runner, site, hour)
     assert story.body.endswith(ending)
     assert not story.edits
+
+
+@pytest.mark.parametrize(("asked_h", "obeyed_h"), [(6, 6), (9000, 24)])
+def test_later_crawls_obey_retry_after(runner: CrawlRunner, site: MockSite, asked_h: int, obeyed_h: int) -> None:
+    spec = {"feeds": (site.url("/feed"),)}
+    site.responses["/feed"] = MockResponse(b"wait", 429, {"Retry-After": str(asked_h * 3600)})
+    runner.crawl(spec, [site.address], at=NOW)
+    site.add_feed("/feed", "/story/1")
+    site.requests.clear()
+    assert site_status(runner.crawl(spec, [site.address], at=NOW + (obeyed_h - 1) * HOUR).counts) == "busy"
+    assert not site.requests
+    assert runner.crawl(spec, [site.address], at=NOW + (obeyed_h + 1) * HOUR).paths == ["/story/1"]
+
+
+def test_a_site_whose_robots_txt_has_a_server_error_is_down(runner: CrawlRunner, site: MockSite) -> None:
+    site.responses["/robots.txt"] = BUSY
+    assert site_status(runner.crawl({"feeds": (site.url("/feed"),)}, [site.address]).counts) == "busy"
