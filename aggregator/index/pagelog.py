@@ -27,4 +27,6 @@ def story_at(url: str, index: Index) -> Story | None:
     (record,) = index.get_pages([canonical_url])
     if record and record.story:
         ids.append(record.story)
-    return next(filter(None, index.get(ids)), None)
+    stories = [story for story in index.get(ids) if story]
+    is_reused = len(stories) > 1 and stories[1].canonical_url == canonical_url
+    return stories[1] if is_reused else next(iter(stories), None)

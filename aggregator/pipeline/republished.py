@@ -4,14 +4,16 @@ Deduplication does not find them, because it only compares stories with close da
 of the move.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import timedelta
 
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
 from aggregator.errors import IndexBehind
 from aggregator.index import Index, Search
-from aggregator.model import Story
-from aggregator.query.nodes import Exact, Phrase, all_of, any_of
+from aggregator.model import HEADLINE, Story
+from aggregator.pipeline.identity import have_similar_titles
+from aggregator.pipeline.item import Item
+from aggregator.query.nodes import Between, Exact, Node, Phrase, all_of, any_of
 from aggregator.query.visibility import including_hidden
 
 MIN_AGE = timedelta(days=1)  # of the stored story; a younger one is found by deduplication
@@ -24,9 +26,37 @@ def find_republished(index: Index, stories: Sequence[Story]) -> dict[str, str]:
     """By the id of a new story, the id of an older one of its site with the same title and text."""
     stories = [story for story in stories if story.title and story.body]
     earlier_ids = {}
+    for story, candidates in _search_own_site(index, stories, lambda story: _title_query(story.title)):
+        if matches := [stored for stored in candidates if _is_republished(story, stored)]:
+            earlier_ids[story.id] = min(matches, key=lambda match: (match.first_seen, match.id)).id
+    return earlier_ids
+
+
+def find_earlier_versions(index: Index, items: Sequence[Item]) -> Iterator[tuple[Story, Story]]:
+    """(stored story, new story) if the new one may be the stored one with a rewritten headline and URL."""
+    discovered = {item.read.id: item.record.first_seen for item in items}
+    for story, candidates in _search_own_site(index, [item.read for item in items], _version_query):
+        for stored in candidates:
+            is_earlier = stored.id != story.id and stored.first_seen < discovered[story.id]
+            if is_earlier and stored.site == story.site and have_similar_titles(stored.title, story.title):
+                yield stored, story
+
+
+def _version_query(story: Story) -> Node:
+    published = story.published or story.fetched
+    same_time = Between(published, published + timedelta(seconds=1))
+    if story.kind != HEADLINE:
+        return same_time
+    return any_of([same_time, Phrase(" ".join((story.body or story.title).split()[:MAX_TITLE_WORDS]))])
+
+
+def _search_own_site(
+    index: Index, stories: Sequence[Story], to_query: Callable[[Story], Node]
+) -> Iterator[tuple[Story, list[Story]]]:
+    """Each story with the hits of its whole batch."""
     for start in range(0, len(stories), STORIES_PER_SEARCH):
         batch = stories[start : start + STORIES_PER_SEARCH]
-        query = any_of(all_of(Exact("site", story.site), _title_query(story.title)) for story in batch)
+        query = any_of(all_of(Exact("site", story.site), to_query(story)) for story in batch)
         try:
             hits = index.search(
                 Search(including_hidden(query), "newest", HITS_PER_STORY * len(batch), deduplicated=False)
@@ -34,10 +64,7 @@ def find_republished(index: Index, stories: Sequence[Story]) -> dict[str, str]:
         except IndexBehind:  # a rebuild of the full-text index must not stop a crawl
             break
         for story in batch:
-            matches = [hit.story for hit in hits if _is_republished(story, hit.story)]
-            if matches:
-                earlier_ids[story.id] = min(matches, key=lambda match: (match.first_seen, match.id)).id
-    return earlier_ids
+            yield story, [hit.story for hit in hits]
 
 
 def _title_query(title: str) -> Phrase:

@@ -11,25 +11,23 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import islice
 
-from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
 from aggregator.drops import SoftError
 from aggregator.index import Index
-from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, PageRecord, Story
+from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, Headline, PageRecord, Story
+from aggregator.pipeline import identity
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.republished import find_republished
+from aggregator.pipeline.republished import find_earlier_versions, find_republished
 from aggregator.query.nodes import Between, Exact, all_of
 from aggregator.query.states import COPY
 from aggregator.query.visibility import including_hidden
 from aggregator.revisions.merge import combine_stories
-from aggregator.text.url_paths import identifies_page
 from aggregator.text.urls import canonical, story_id
 
 log = logging.getLogger(__name__)
 DAY = timedelta(days=1)
 DUPLICATES_PER_BATCH = 100  # a long story takes 50 kB
 MAX_RECENT_STORIES = 500  # enough, because the pages of one site are fetched together
-# Cosine similarity of the key terms. A first brief and the full story about an event have 0.6, others less than 0.08.
-RELATED = 0.3
+RELATED = identity.SAME_SUBJECT
 UNRELATED = 0.1
 
 
@@ -52,7 +50,13 @@ class StoryIdResolver:
         self._first_fetch = min(self._first_fetch or earliest, earliest)
         ids = {related_id for item in items for related_id in _ids_to_compare(item)}
         stored = {story.id: story for story in self._index.get([*ids]) if story} if ids else {}
-        self._moved.update(find_republished(self._index, [item.read for item in items if not item.record.story]))
+        new_items = [item for item in items if not item.record.story]
+        self._moved.update(find_republished(self._index, [item.read for item in new_items]))
+        for earlier, story in find_earlier_versions(self._index, new_items):
+            if identity.is_renamed_headline(earlier, story):
+                self._moved[story.id] = earlier.id
+            elif identity.have_same_time(earlier, story):
+                self._recheck_urls.append(earlier.canonical_url)
         return [self._resolve_item(item, stored) for item in items]
 
     def _resolve_item(self, item: Item, stored: dict[str, Story]) -> Story | SoftError:
@@ -60,13 +64,22 @@ class StoryIdResolver:
         previous = stored.get(item.record.story or "")
         if item.record.url != story.canonical_url:
             self._page_log_urls[story.id].add(item.record.url)
-        if previous and previous.id == story.id and _is_error_notice(story, previous):
-            return SoftError(f"{story.url}: the page no longer shows its story")
         if previous and previous.canonical_url == story.canonical_url:
-            return replace(story, id=previous.id)
-        if previous and previous.id != story.id and _have_same_text(previous, story):
+            return self._resolve_at_same_url(story, previous, item.page.headline)
+        if previous and previous.id != story.id and identity.is_same_post_after_redirect(previous, story):
             self._moved[story.id] = previous.id
         return replace(story, id=self._moved.get(story.id, story.id))
+
+    def _resolve_at_same_url(self, story: Story, previous: Story, headline: Headline | None) -> Story | SoftError:
+        """The ids of further posts at a URL include their dates. A replay may bring any of them again."""
+        is_announced = headline is not None and headline.title == story.title
+        if not is_announced and _is_error_notice(story, previous):
+            return SoftError(f"{story.url}: the page no longer shows its story")
+        if _belongs_to(story, previous):
+            return replace(story, id=previous.id)
+        dated_id = story_id(f"{story.canonical_url} {story.published}")
+        (first,) = self._index.get([story.id])
+        return story if first and _belongs_to(story, first) else replace(story, id=dated_id)
 
     def _check_canonical_url(self, story: Story, stored: dict[str, Story]) -> Story:
         """Keep the canonical URL that the page declares, unless it belongs to a different story."""
@@ -106,7 +119,7 @@ class StoryIdResolver:
             merges[merged.site] += 1
             self._update_page_log(merged, [story for story in (original, moved) if story])
         records = [record for record in self._index.get_pages(self._recheck_urls) if record and not record.dead]
-        self._index.put_pages([replace(record, next_due=record.next_due or record.checked) for record in records])
+        self._index.put_pages([replace(record, next_due=record.checked or record.next_due) for record in records])
         return merges
 
     def _find_moved_duplicates(self, since: datetime) -> Iterator[tuple[str, str]]:
@@ -119,7 +132,7 @@ class StoryIdResolver:
             for duplicate, original in zip(batch, originals, strict=True):
                 if original is None or original.site != duplicate.site:
                     continue
-                if _is_same_story(original, duplicate):
+                if identity.is_moved_duplicate(original, duplicate):
                     yield duplicate.id, original.id
                 elif original.fetched < since <= duplicate.first_seen and not is_replay:
                     self._recheck_urls.append(original.canonical_url)
@@ -144,10 +157,14 @@ def _point_to_story(record: PageRecord, merged: Story, latest: PageRecord) -> Pa
 def _ids_to_compare(item: Item) -> Iterator[str]:
     """The ids of the stored stories that are needed to decide where the item's story belongs."""
     story, previous_id = item.read, item.record.story
-    if previous_id and (previous_id != story.id or story.published_source in NOT_OF_THE_PAGE):
+    if previous_id:
         yield previous_id
     if story.canonical_url != canonical(story.url):
         yield story.id
+
+
+def _belongs_to(story: Story, stored: Story) -> bool:
+    return any(fetch.at == story.fetched for fetch in stored.fetches) or identity.is_same_post_at_url(stored, story)
 
 
 def _with_canonical_url(story: Story, url: str) -> Story:
@@ -163,49 +180,13 @@ def _follow_moves(original_ids: Mapping[str, str], current_id: str) -> str:
     return current_id
 
 
-def _is_same_story(original: Story, duplicate: Story) -> bool:
-    """Whether a duplicate on the same site is certainly the story itself.
-
-    An outlet may also print the same notice at many URLs. Those are different stories.
-    """
-    if original.published and duplicate.published and abs(original.published - duplicate.published) > DAY:
-        return False
-    is_gone = any(absence.at > original.fetched for absence in original.absences)
-    is_in_two_sections = original.text_hash == duplicate.text_hash and _slug(original) == _slug(duplicate)
-    return (is_gone or is_in_two_sections) and original.title.casefold() == duplicate.title.casefold()
-
-
-def _slug(story: Story) -> str:
-    """The last segment of the URL, which is the same in all sections. It has the query if that identifies the story."""
-    path, _, query = story.canonical_url.partition("?")
-    url = path if identifies_page(path) else f"{path}?{query}"
-    return url.rpartition("/")[2].casefold()
-
-
-def _have_same_text(first: Story, second: Story) -> bool:
-    """Whether one text is a version of the other. Only meaningful if one URL leads to the other."""
-    if first.text_hash == second.text_hash:
-        return True
-    if HEADLINE in (first.kind, second.kind):
-        return _term_similarity(first, second) >= RELATED
-    return duplicate_probability(ShingledText.of(first.body), ShingledText.of(second.body), 1.0) >= NEAR_DUPLICATE
-
-
 def _may_share_url(first: Story, second: Story) -> bool:
     """Whether two pages may have one canonical URL: they have the same title (page 2 of a story), or the same text."""
-    return first.title.casefold() == second.title.casefold() or _have_same_text(first, second)
+    return first.title.casefold() == second.title.casefold() or identity.have_same_text(first, second)
 
 
 def _is_error_notice(story: Story, stored: Story) -> bool:
     """Whether a page has lost its story: it has no date, and nothing in common with the stored text."""
     if story.published_source not in NOT_OF_THE_PAGE or HEADLINE in (story.kind, stored.kind):
         return False
-    return _term_similarity(story, stored) < UNRELATED and not _may_share_url(story, stored)
-
-
-def _term_similarity(first: Story, second: Story) -> float:
-    """The cosine similarity of the key terms of two stories, 0..1. It is 1 if either has no profile."""
-    if first.profile is None or second.profile is None:
-        return 1.0
-    terms = second.profile.terms
-    return sum(weight * terms.get(term, 0.0) for term, weight in first.profile.terms.items())
+    return identity.term_similarity(story, stored) < UNRELATED and not _may_share_url(story, stored)

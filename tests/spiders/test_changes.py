@@ -5,11 +5,14 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from aggregator.config import Config
 from aggregator.index import open_index
+from aggregator.index.pagelog import story_at
 from aggregator.model import Story
 from aggregator.operations.site_status import site_status
+from aggregator.pipeline.reprocess.replay import replay
 from aggregator.query.nodes import Everything
-from tests.support.crawl_runner import CrawlRunner
+from tests.support.crawl_runner import DEFAULT_SETTINGS, CrawlRunner
 from tests.support.mock_blog import FULL_PIPELINE, Post, add_rss_feed, publish
 from tests.support.mock_site import MockResponse, MockSite
 
@@ -99,3 +102,45 @@ def test_later_crawls_obey_retry_after(runner: CrawlRunner, site: MockSite, aske
 def test_a_site_whose_robots_txt_has_a_server_error_is_down(runner: CrawlRunner, site: MockSite) -> None:
     site.responses["/robots.txt"] = BUSY
     assert site_status(runner.crawl({"feeds": (site.url("/feed"),)}, [site.address]).counts) == "busy"
+
+
+def serve_only(site: MockSite, path: str, post: Post, title: str = "") -> None:
+    """Serve the post at this path, optionally with another headline, as the only one in the feed."""
+    post.add_page(site)
+    site.put(path, site.responses[post.path].body.decode().replace(post.title, title or post.title))
+    add_rss_feed(site, "/feed", post.to_feed_item(site.url(path)).replace(post.title, title or post.title))
+
+
+def test_a_post_that_is_rewritten_at_a_new_url_after_its_last_recheck_stays_one(
+    runner: CrawlRunner, site: MockSite
+) -> None:
+    serve_only(site, "/nova-vale-is-dead", Post(0, NOW), "Nova Vale dead at 81")
+    (first,) = crawl_stories(runner, site, 80)
+    serve_only(site, "/nova-vale-is-alive", Post(1, NOW), "Nova Vale is alive")
+    site.responses["/nova-vale-is-dead"] = MockResponse(b"", 301, {"Location": "/nova-vale-is-alive"})
+    crawl_stories(runner, site, 81)
+    (story,) = crawl_stories(runner, site, 82)
+    assert (story.id, story.title, story.revisions[0].title) == (first.id, "Nova Vale is alive", first.title)
+
+
+def test_each_post_at_a_reused_url_is_a_story_also_after_a_replay(runner: CrawlRunner, site: MockSite) -> None:
+    posts = [Post(day, NOW + 24 * day * HOUR) for day in range(3)]
+    for post in posts:
+        serve_only(site, "/talk-of-the-town", post)
+        crawl_stories(runner, site, 24 * post.number)
+    archive = runner.folder / "archive"
+    config = Config.load(DEFAULT_SETTINGS | FULL_PIPELINE | {"INDEX": runner.index, "ARCHIVE_DIR": str(archive)})
+    assert replay(config, [*archive.rglob("*.warc.gz")])["site"].fetched == 3
+    stories = sorted(crawl_stories(runner, site, 50), key=lambda story: story.time)
+    assert [(story.title, story.revision) for story in stories] == [(post.title, 1) for post in posts]
+    with closing(open_index(runner.index)) as index:
+        assert story_at(site.url("/talk-of-the-town"), index) == stories[-1]
+
+
+def test_a_renamed_headline_is_recognised_by_its_number_and_time(runner: CrawlRunner, site: MockSite) -> None:
+    for hour, (number, verb) in enumerate(((71001, "buys"), (71001, "sinks"), (71002, "sells"))):
+        path = f"/article-{number}/nova-vale-{verb}"
+        serve_only(site, path, Post(0, NOW), f"Nova Vale {verb} a ferry")
+        site.responses[path] = MockResponse(b"no", 403)
+        stories = crawl_stories(runner, site, hour)
+    assert sorted(story.title for story in stories) == ["Nova Vale sells a ferry", "Nova Vale sinks a ferry"]

@@ -94,6 +94,10 @@ def _site_target(index: Index, site: str) -> TakedownTarget:
 def _story_target(index: Index, urls: set[str]) -> TakedownTarget:
     records = {record.url: record for record in index.get_pages([*urls]) if record}
     ids = {*map(story_id, urls), *(record.story for record in records.values() if record.story)}
+    for record in records.values():
+        if record.story not in (None, story_id(record.url)):  # the URL may have had several stories
+            of_site = index.scan_fields(including_hidden(Exact("site", record.site)), ("id", "canonical_url"))
+            ids |= {fields["id"] for fields in of_site if fields["canonical_url"] in urls}
     stories = [story for story in index.get([*ids]) if story]
     for site in {record.site for record in records.values()} | {story.site for story in stories}:
         records |= {record.url: record for record in index.scan_pages(site) if record.story in ids}
