@@ -42,6 +42,7 @@ class Headline:
 
     publisher: the outlet's name, if the feed collects the stories of other outlets.
     kind: "post" or "video" if the entry is the whole story, so that its page is not needed; otherwise empty.
+    is_day: `published` is a date without a time.
     """
 
     title: str
@@ -53,6 +54,7 @@ class Headline:
     language: str = ""
     publisher: str = ""
     kind: str = ""
+    is_day: bool = field(default=False, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)

@@ -100,6 +100,6 @@ def _headline_story(reading: Reading, headline: Headline) -> Story:
         published=published,
         published_source="feed" if published else None,
         published_confidence=0.8 if published else 0.0,
-        published_precision="minute" if published else None,
+        published_precision=published and ("day" if headline.is_day else "minute"),
         text_hash=text_hash(title, body),
     )

@@ -157,12 +157,9 @@ def is_substitute(text: Revision | None, previous: Revision | None) -> bool:
 
 
 def _with_original_date(story: Story, versions: Sequence[Story]) -> Story:
-    """Keep the earlier date if a text claims to be published after we first saw it, as after a site's migration."""
-    if story.published is None or story.published - story.first_seen < MAX_DATE_ERROR:
-        return story
+    """Keep the date of an earlier version if it is better."""
     for version in versions:
-        is_possible = version.published is not None and version.published < story.first_seen
-        if is_possible and share_of_known_words(story.body, version.body) >= SAME_TEXT_SHARE:
+        if _is_redated(story, version) or _has_vaguer_date(story, version):
             return replace(
                 story,
                 published=version.published,
@@ -172,6 +169,24 @@ def _with_original_date(story: Story, versions: Sequence[Story]) -> Story:
                 published_offset=version.published_offset,
             )
     return story
+
+
+def _is_redated(story: Story, version: Story) -> bool:
+    """Whether a text claims to be published after we first saw it, as after a site's migration."""
+    if story.published is None or story.published - story.first_seen < MAX_DATE_ERROR:
+        return False
+    is_possible = version.published is not None and version.published < story.first_seen
+    return is_possible and share_of_known_words(story.body, version.body) >= SAME_TEXT_SHARE
+
+
+def _has_vaguer_date(story: Story, version: Story) -> bool:
+    """Whether a recheck gives no date, or about the same one with less precision or confidence."""
+    if version.published is None or version.first_seen == story.fetched:  # a replay may correct the only fetch
+        return False
+    if story.published is None:
+        return True
+    quality, other = ((one.published_precision != "day", one.published_confidence) for one in (story, version))
+    return quality < other and abs(story.published - version.published) < 2 * MAX_DATE_ERROR
 
 
 def _latest_story(stories: Sequence[Story], fetches: _Fetches) -> Story:

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime, time, timedelta
 from itertools import chain, islice
+from math import log2
 from typing import NamedTuple
 
 from aggregator.model import Story
@@ -24,6 +25,7 @@ URL_CONFIDENCE = 0.7  # only metadata has more
 FEED_CONFIDENCE = 0.54  # less than a printed date, because some feeds give old stories new dates
 IMAGE_URL_CONFIDENCE = 0.41
 MAX_PRINTED_DATES = 8
+AGE_PENALTY = 0.01  # each time that the age in a date such as "3 hours ago" doubles
 HAS_DAY = re.compile(r"(?<!\d)(?:19|20)\d\d|\d[./-]\d\d?[./-]\d|^\s*1\d{9}")  # unlike a bare time
 
 
@@ -48,6 +50,9 @@ def extract_dates(reading: Reading) -> Story:
         if best not in candidates:
             candidates.append(best)
     chosen = _most_precise(best, candidates)
+    if better := _find_better_time(chosen, reading):
+        chosen, reason = better
+        candidates.append(chosen)
     for candidate in candidates:
         is_chosen, line = candidate == chosen, candidate.line
         why = reason if is_chosen else "less support, or less precise"
@@ -58,11 +63,14 @@ def extract_dates(reading: Reading) -> Story:
     published = _with_offset(chosen.moment, local_offset)
     # A site's masthead may show the current date.
     may_be_masthead = not published.has_time and published.when.date() == to_utc(reading.page.fetched).date()
+    confidence = chosen.line.confidence - PENALTY * may_be_masthead
+    if RELATIVE_DATE.search(chosen.line.expression):
+        confidence -= AGE_PENALTY * log2(1 + abs(to_utc(reading.page.fetched) - published.when) / utc_offset.HOUR)
     return replace(
         reading.story,
         published=published.when,
         published_source=chosen.line.source,
-        published_confidence=round(chosen.line.confidence - PENALTY * may_be_masthead, 2),
+        published_confidence=round(confidence, 2),
         published_precision="minute" if published.has_time else "day",
         published_offset=_find_offset_minutes(published, candidates, reading.text),
         updated=_choose_updated(reading, published.when, candidates, local_offset),
@@ -205,6 +213,25 @@ def _most_precise(best: DateCandidate, candidates: Iterable[DateCandidate]) -> D
         if is_same_day and (other.moment.has_time, other.moment.has_zone) > precision:
             return other
     return best
+
+
+def _find_better_time(chosen: DateCandidate, reading: Reading) -> tuple[DateCandidate, str] | None:
+    """A time for the day in the URL, or the feed's time if the page has the wrong zone. Also returns the reason."""
+    date, fetched = chosen.moment, to_utc(reading.page.fetched)
+    if chosen.line.source == "url":
+        lines = (line for line in _distant_lines(reading) if line.source == "time" and not line.is_updated)
+        for other in _parse((line for line in lines if line.confidence > datelines.SIDEBAR_CONFIDENCE), reading):
+            if other.moment.has_time and DAY_START <= other.moment.when - date.when < DAY_END:
+                return other, "a time on the day in the URL"
+    listed = to_utc(reading.page.listed or date.when)
+    if not (date.has_time and date.has_zone and utc_offset.differ_by_zone(date.when, listed)):
+        return None
+    feed_lacks_zone = listed > fetched or (listed - date.when == date.offset and date.when <= fetched)
+    is_update = any(update.moment.when == listed for update in _declared_updates(reading))
+    if feed_lacks_zone or is_update or listed.time() == time():
+        return None
+    line = replace(chosen.line, confidence=min(chosen.line.confidence, PRINTED_CONFIDENCE))
+    return DateCandidate(replace(date, when=listed, offset=None), line), "in the time zone of the feed"
 
 
 def _find_local_offset(

@@ -45,6 +45,14 @@ def offset_from_feed(local: datetime, listed: datetime) -> timedelta | None:
     return None
 
 
+def differ_by_zone(first: datetime, second: datetime) -> bool:
+    """Whether two times are exactly a zone's offset apart. One of them may lack its seconds."""
+    if not (first.second and second.second):
+        first, second = first.replace(second=0), second.replace(second=0)
+    difference = abs(first.replace(microsecond=0) - second.replace(microsecond=0))
+    return HOUR <= difference <= MAX_OFFSET and not difference % (HOUR / 2)
+
+
 def find_offset_in_markup(date: "ParsedDate", markup: str) -> timedelta | None:
     """The offset of an ISO 8601 timestamp anywhere in the page that gives the same instant; None if there is none."""
     utc_time = timedelta(hours=date.when.hour, minutes=date.when.minute)

@@ -23,7 +23,7 @@ from aggregator.spiders.discovery.entries import interpret_entry, is_empty_post
 from aggregator.spiders.discovery.links import Link, UnreadableSource, absolute_url, newest_links
 from aggregator.spiders.discovery.markup import drop_truncated_entry, fix_declared_charset, fix_entities
 from aggregator.spiders.discovery.platforms import outlet_domain
-from aggregator.spiders.discovery.timestamps import parse_timestamp
+from aggregator.spiders.discovery.timestamps import lacks_time, parse_timestamp
 
 # Some servers have a web page at the same URL, and send it to clients that prefer HTML.
 ACCEPT = "application/rss+xml, application/atom+xml, application/feed+json, application/xml;q=0.9, */*;q=0.5"
@@ -140,10 +140,12 @@ def _choose_story_urls(candidates: Sequence[Sequence[str]], feed_url: str) -> li
 
 
 def _xml_entry_to_link(entry: Mapping[str, Any], url: str, language: str, *, is_atom: bool) -> Link:
-    published = parse_timestamp(str(entry.get("published") or entry.get("created") or ""), language)
+    date = str(entry.get("published") or entry.get("created") or "")
+    published = parse_timestamp(date, language)
     updated = None
     if published is None and "updated" in entry:
-        updated = parse_timestamp(str(entry["updated"]), language)
+        date = str(entry["updated"])
+        updated = parse_timestamp(date, language)
     if not is_atom:  # RSS has no modification date, so this is the publication
         published = published or updated
     title = jsonld.plain_text(entry.get("title"))
@@ -159,6 +161,7 @@ def _xml_entry_to_link(entry: Mapping[str, Any], url: str, language: str, *, is_
         section=next((str(tag["term"]) for tag in entry.get("tags") or () if tag.get("term")), ""),
         image=_find_image(entry),
         language=language,
+        is_day=lacks_time(date),
     )
     return Link(url, published or updated, title, headline, content)
 
@@ -242,5 +245,6 @@ def _json_item_to_link(item: Mapping[str, Any], url: str, language: str) -> Link
         section=str(tags[0]) if isinstance(tags, list) and tags else "",
         image=str(item.get("image") or ""),
         language=str(item.get("language") or language),
+        is_day=lacks_time(str(item.get("date_published") or "")),
     )
     return Link(url, published or parse_timestamp(str(item.get("date_modified") or "")), title, headline, content)

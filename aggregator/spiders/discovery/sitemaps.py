@@ -17,7 +17,7 @@ from aggregator.reading import jsonld
 from aggregator.spiders.discovery.feeds import parse_feed
 from aggregator.spiders.discovery.links import Link, UnreadableSource, absolute_url, newest_links
 from aggregator.spiders.discovery.markup import drop_truncated_entry, fix_declared_charset, fix_entities
-from aggregator.spiders.discovery.timestamps import parse_timestamp
+from aggregator.spiders.discovery.timestamps import lacks_time, parse_timestamp
 from aggregator.text.printable import comparison_key
 
 MAX_PAGES = 50_000  # the limits of the sitemap protocol
@@ -146,7 +146,8 @@ def _entry_to_link(entry: Any, url: str) -> Link | None:
     headline = None
     if title or published:
         image = entry.findtext("{*}image/{*}loc") or ""
-        headline = Headline(title, published=published, image=image.strip(), language=news.get("language", "").strip())
+        language, is_day = news.get("language", "").strip(), lacks_time(news.get("publicationdate", ""))
+        headline = Headline(title, published=published, image=image.strip(), language=language, is_day=is_day)
     return Link(page_url, published or parse_timestamp(entry.findtext("{*}lastmod") or ""), title, headline)
 
 

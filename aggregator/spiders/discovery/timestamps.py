@@ -24,6 +24,7 @@ _YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)|\d([/.])\d\d?\1\d\d(?!\d)")
 _WEEKDAY = re.compile(r"^[^\W\d]+\.?,\s*(?=\d\d?\s[^\W\d])")  # redundant before a day and a month name
 _MONTH_FIRST_LANGUAGE = re.compile(r"(?:en(?:[-_](?:us|ca|ph))?)?", re.IGNORECASE)  # "11/05" is in November
 _FURTHER_TIMESTAMPS = re.compile(r"(?<=[\dZ]) \d{4}-\d\d-\d\dT.*")  # a template may write several into one element
+_TIME_OF_DAY = re.compile(r"\d[:hT]\d\d|\d{9}")
 _NULL_DATE = re.compile(r"\s-?000[1-9]\s|^0000")
 
 
@@ -37,6 +38,11 @@ def parse_timestamp(text: str, language: str = "") -> datetime | None:
         return None
     timestamp = _parse_standard(text) or _parse_free_form(text, language)
     return timestamp if timestamp and timestamp.year >= MIN_YEAR else None
+
+
+def lacks_time(text: str) -> bool:
+    """Whether a timestamp gives only the day."""
+    return bool(text) and not _TIME_OF_DAY.search(text) and not HALF_DAY.search(text)
 
 
 def _parse_standard(text: str) -> datetime | None:
