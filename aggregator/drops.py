@@ -63,6 +63,10 @@ class LoginWall(Drop):
     kind = "login_wall"
 
 
+class PasswordProtected(LoginWall):
+    """A post that its author has locked. It is not public, so not even its headline is stored."""
+
+
 class Refused(Drop):
     """The site blocks crawlers from the page (401, 402, 403, 451)."""
 

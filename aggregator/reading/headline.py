@@ -5,7 +5,18 @@ from dataclasses import replace
 from datetime import timedelta
 from html import escape
 
-from aggregator.drops import Consent, Drop, EmptyPage, LoginWall, NoText, RedirectedHome, Refused, SoftError, Video
+from aggregator.drops import (
+    Consent,
+    Drop,
+    EmptyPage,
+    LoginWall,
+    NoText,
+    PasswordProtected,
+    RedirectedHome,
+    Refused,
+    SoftError,
+    Video,
+)
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, Headline, Page, Story
 from aggregator.people.spelling.fold import fold
 from aggregator.reading.body.cleaning import clean_lines
@@ -31,7 +42,7 @@ HEADERS = {"content-type": "text/html; charset=utf-8"}
 
 def needs_headline_story(page: Page, drop: Drop) -> bool:
     """Whether a dropped page is to be indexed as a headline story."""
-    if page.headline is None or not page.headline.title.strip():
+    if page.headline is None or not page.headline.title.strip() or isinstance(drop, PasswordProtected):
         return False
     if isinstance(drop, Video):
         return bool(page.headline.summary)  # the feed describes it

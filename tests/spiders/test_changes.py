@@ -8,8 +8,10 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.index.pagelog import story_at
+from aggregator.index.takedowns import Takedown
 from aggregator.model import Story
 from aggregator.operations.site_status import site_status
+from aggregator.operations.takedown.target import find_target
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.query.nodes import Everything
 from tests.support.crawl_runner import DEFAULT_SETTINGS, CrawlRunner
@@ -135,6 +137,7 @@ def test_each_post_at_a_reused_url_is_a_story_also_after_a_replay(runner: CrawlR
     assert [(story.title, story.revision) for story in stories] == [(post.title, 1) for post in posts]
     with closing(open_index(runner.index)) as index:
         assert story_at(site.url("/talk-of-the-town"), index) == stories[-1]
+        assert len(find_target(index, Takedown(stories[0].canonical_url, False, NOW, "ada")).stories) == 3
 
 
 def test_a_renamed_headline_is_recognised_by_its_number_and_time(runner: CrawlRunner, site: MockSite) -> None:
@@ -144,3 +147,10 @@ def test_a_renamed_headline_is_recognised_by_its_number_and_time(runner: CrawlRu
         site.responses[path] = MockResponse(b"no", 403)
         stories = crawl_stories(runner, site, hour)
     assert sorted(story.title for story in stories) == ["Nova Vale sells a ferry", "Nova Vale sinks a ferry"]
+
+
+def test_a_post_with_a_password_is_not_stored_as_a_headline(runner: CrawlRunner, site: MockSite) -> None:
+    post = Post(0, NOW)
+    publish(site, "/feed", [post])
+    site.put(post.path, f'<h1>{post.title}</h1><form><input name="post_password" type="password"></form>')
+    assert not crawl_stories(runner, site, 0)

@@ -72,6 +72,8 @@ def classify_page(reading: Reading) -> str:
     if reading.is_prefilled:
         return story.kind
     words, page_text = _count_paragraph_words(story.body), visible_text(reading.body)
+    if words <= MAX_STUB_WORDS and reading.tree.find(".//input[@name='post_password']") is not None:
+        raise drops.PasswordProtected(f"{reading.page.url}: the post needs a password")
     text = story.body
     if words < MIN_STORY_WORDS and story.extra_text:  # the story is told in captions or an embedded post
         text = f"{story.body}\n\n{story.extra_text}".strip()

@@ -51,7 +51,8 @@ class PathPrefixMiddleware:
         return f"{path}/".startswith(f"{self._prefix}/")
 
     def _add_prefix(self, url: str) -> str:
-        parts = urlsplit(url)
+        """All redirects are local. The router adds a host, which behind a proxy is not the public one."""
+        parts = urlsplit(url)._replace(scheme="", netloc="")
         if self._has_prefix(parts.path):
-            return url
+            return urlunsplit(parts)
         return urlunsplit(parts._replace(path=f"{self._prefix}{parts.path}"))

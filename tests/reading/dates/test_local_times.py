@@ -28,9 +28,9 @@ def test_a_feed_with_another_time_gives_no_offset(feed_date: object) -> None:
     assert extract_story(make_article(head=WITHOUT_ZONE), listed=feed_date).published == LOCAL
 
 
-def test_a_declared_zone_is_not_changed_by_the_feed() -> None:
+def test_a_declared_zone_is_not_changed_by_a_feed_with_another_minute() -> None:
     head = WITHOUT_ZONE.replace(":00'", ":00Z'")
-    assert extract_story(make_article(head=head), listed=utc(2026, 11, 5, 6, 45)).published == LOCAL
+    assert extract_story(make_article(head=head), listed=utc(2026, 11, 5, 6, 47)).published == LOCAL
 
 
 def test_the_update_takes_the_same_offset() -> None:

@@ -21,7 +21,7 @@ def test_links_and_redirects_have_the_prefix_whether_or_not_the_proxy_strips_it(
         assert len(page.content) == int(page.headers["content-length"])
     for path, location in (
         ("/digests/2026-1-5", "/news/digests/2026-01-05"),
-        ("/search/", "http://testserver/news/search"),
+        ("/search/", "/news/search"),
     ):
         assert client.get(f"{prefix}{path}").headers["location"] == location
     headers = {"referer": "https://site.example/news/search?q=boat"}

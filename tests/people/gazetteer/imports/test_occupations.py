@@ -10,6 +10,8 @@ from aggregator.people.gazetteer.imports.occupations import TOPICS, normalize_oc
         (["film actor", "television actor"], ("actor",)),
         (["singer-songwriter"], ("singer", "musician")),
         (["SOCCER PLAYER"], ("athlete",)),
+        (["cricketer"], ("athlete",)),
+        (["athletics competitor"], ("athlete",)),
         (["fashion designer", "alchemist"], ("designer",)),
         (["alchemist"], ("other",)),
         ([], ("other",)),
