@@ -22,7 +22,7 @@ DOWNLOAD_TIMEOUT = 30.0  # Timeout for a complete response, in seconds.
 DOWNLOAD_MAXSIZE = 8 * 1024 * 1024
 REDIRECT_MAX_TIMES = 10  # Maximum number of redirects to follow for one request.
 RETRY_TIMES = 2  # Maximum number of retries, in addition to the first attempt.
-RETRY_AFTER_MAX_S = 120.0  # If Retry-After exceeds this many seconds, the site is skipped for the rest of the crawl.
+RETRY_AFTER_MAX_S = 120.0  # If Retry-After exceeds this many seconds, the host is skipped that long, up to a day.
 CRAWL_DELAY_MAX_S = 30.0  # Upper limit for the Crawl-delay of robots.txt, in seconds.
 
 MAX_STORIES_PER_CRAWL = 200  # Maximum pages to request from one site in one crawl, newest first.
