@@ -26,11 +26,12 @@ def is_same_post_at_url(stored: Story, story: Story) -> bool:
     return bool(_subjects(stored) & _subjects(story)) or term_similarity(stored, story) >= SAME_SUBJECT
 
 
-def is_same_post_after_redirect(stored: Story, story: Story) -> bool:
-    """The URL of a deleted post may also redirect to an older story, or to an unrelated one."""
+def is_same_post_after_redirect(stored: Story, story: Story, requested_url: str) -> bool:
+    """A deleted post may also redirect to an older or unrelated one, and a URL such as /latest to each new one."""
     if have_same_text(stored, story) or have_same_time(stored, story) or _post_numbers(stored) & _post_numbers(story):
         return True
-    return story.time >= stored.time and have_similar_titles(stored.title, story.title)
+    is_own_url = requested_url == stored.canonical_url
+    return is_own_url and story.time >= stored.time and have_similar_titles(stored.title, story.title)
 
 
 def is_renamed_headline(stored: Story, story: Story) -> bool:

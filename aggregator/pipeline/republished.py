@@ -12,7 +12,6 @@ from aggregator.errors import IndexBehind
 from aggregator.index import Index, Search
 from aggregator.model import HEADLINE, Story
 from aggregator.pipeline.identity import have_similar_titles
-from aggregator.pipeline.item import Item
 from aggregator.query.nodes import Between, Exact, Node, Phrase, all_of, any_of
 from aggregator.query.visibility import including_hidden
 
@@ -32,12 +31,11 @@ def find_republished(index: Index, stories: Sequence[Story]) -> dict[str, str]:
     return earlier_ids
 
 
-def find_earlier_versions(index: Index, items: Sequence[Item]) -> Iterator[tuple[Story, Story]]:
-    """(stored story, new story) if the new one may be the stored one with a rewritten headline and URL."""
-    discovered = {item.read.id: item.record.first_seen for item in items}
-    for story, candidates in _search_own_site(index, [item.read for item in items], _version_query):
+def find_earlier_versions(index: Index, stories: Sequence[Story]) -> Iterator[tuple[Story, Story]]:
+    """(stored story, new story) if the new one may be the stored one at another URL."""
+    for story, candidates in _search_own_site(index, stories, _version_query):
         for stored in candidates:
-            is_earlier = stored.id != story.id and stored.first_seen < discovered[story.id]
+            is_earlier = stored.first_seen < story.first_seen
             if is_earlier and stored.site == story.site and have_similar_titles(stored.title, story.title):
                 yield stored, story
 
@@ -45,9 +43,9 @@ def find_earlier_versions(index: Index, items: Sequence[Item]) -> Iterator[tuple
 def _version_query(story: Story) -> Node:
     published = story.published or story.fetched
     same_time = Between(published, published + timedelta(seconds=1))
-    if story.kind != HEADLINE:
-        return same_time
-    return any_of([same_time, Phrase(" ".join((story.body or story.title).split()[:MAX_TITLE_WORDS]))])
+    if story.kind == HEADLINE and story.body:
+        return any_of([same_time, Phrase(" ".join(story.body.split()[:MAX_TITLE_WORDS]))])
+    return any_of([same_time, _title_query(story.title)])
 
 
 def _search_own_site(

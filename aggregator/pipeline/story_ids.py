@@ -39,6 +39,7 @@ class StoryIdResolver:
         self._moved: dict[str, str] = {}  # the id computed from the new URL → the id that the story is stored under
         self._recent: dict[str, Story] = {}  # by id: stories whose canonical URL is not the URL of their page
         self._recheck_urls: list[str] = []  # may redirect to a new story by now, so they are fetched once more
+        self._discovered: dict[str, datetime] = {}  # by the id of each new story, when its URL was first seen
         self._sites: set[str] = set()
         self._first_fetch: datetime | None = None
         self._page_log_urls: dict[str, set[str]] = defaultdict(set)  # by story id
@@ -52,11 +53,9 @@ class StoryIdResolver:
         stored = {story.id: story for story in self._index.get([*ids]) if story} if ids else {}
         new_items = [item for item in items if not item.record.story]
         self._moved.update(find_republished(self._index, [item.read for item in new_items]))
-        for earlier, story in find_earlier_versions(self._index, new_items):
-            if identity.is_renamed_headline(earlier, story):
-                self._moved[story.id] = earlier.id
-            elif identity.have_same_time(earlier, story):
-                self._recheck_urls.append(earlier.canonical_url)
+        self._discovered.update(
+            (item.read.id, item.record.first_seen) for item in new_items if not item.page.is_history
+        )
         return [self._resolve_item(item, stored) for item in items]
 
     def _resolve_item(self, item: Item, stored: dict[str, Story]) -> Story | SoftError:
@@ -66,7 +65,11 @@ class StoryIdResolver:
             self._page_log_urls[story.id].add(item.record.url)
         if previous and previous.canonical_url == story.canonical_url:
             return self._resolve_at_same_url(story, previous, item.page.headline)
-        if previous and previous.id != story.id and identity.is_same_post_after_redirect(previous, story):
+        if (
+            previous
+            and previous.id != story.id
+            and identity.is_same_post_after_redirect(previous, story, item.record.url)
+        ):
             self._moved[story.id] = previous.id
         return replace(story, id=self._moved.get(story.id, story.id))
 
@@ -107,6 +110,7 @@ class StoryIdResolver:
         original_ids = dict(self._moved)
         if self._first_fetch:
             original_ids.update(self._find_moved_duplicates(self._first_fetch))
+            original_ids = dict(self._find_renamed(self._first_fetch)) | original_ids
         for moved_id, original_id in original_ids.items():
             original, moved = self._index.get([_follow_moves(original_ids, original_id), moved_id])
             if original is None:
@@ -121,6 +125,20 @@ class StoryIdResolver:
         records = [record for record in self._index.get_pages(self._recheck_urls) if record and not record.dead]
         self._index.put_pages([replace(record, next_due=record.checked or record.next_due) for record in records])
         return merges
+
+    def _find_renamed(self, since: datetime) -> Iterator[tuple[str, str]]:
+        """(new id, earlier id) for the moves that neither a redirect nor deduplication has shown."""
+        ids = iter(self._discovered)
+        while batch := list(islice(ids, DUPLICATES_PER_BATCH)):
+            for earlier, story in find_earlier_versions(self._index, [*filter(None, self._index.get(batch))]):
+                if earlier.first_seen >= self._discovered[story.id]:  # both were listed at once
+                    continue
+                is_copy_of_removed = earlier.removed and identity.have_same_text(earlier, story)
+                is_moved = is_copy_of_removed and identity.is_moved_duplicate(earlier, story)
+                if is_moved or identity.is_renamed_headline(earlier, story):
+                    yield story.id, earlier.id
+                elif earlier.fetched < since and identity.have_same_time(earlier, story):
+                    self._recheck_urls.append(earlier.canonical_url)
 
     def _find_moved_duplicates(self, since: datetime) -> Iterator[tuple[str, str]]:
         """(duplicate id, original id) for each duplicate that is the same story of the same site."""

@@ -26,7 +26,7 @@ def changes_prose(before: str, after: str) -> bool:
     gone = [words for words in old if words not in new_text]
     added = [words for words in new if words not in old_text]
     unchanged = [words for words in new if words in old_text]
-    if not unchanged or _has_rewording(gone, new) or _has_rewording(added, old):
+    if not unchanged or _has_rewording(gone, new.keys() - old) or _has_rewording(added, old.keys() - new):
         return True
     if gone and added:
         is_one_inner_paragraph = len(gone) == len(added) == 1 and added[0] in [*new][1:-1]
@@ -54,7 +54,7 @@ def _normalise(text: str) -> str:
 
 def _has_rewording(changed: Iterable[str], others: Iterable[str]) -> bool:
     pairs = product([set(words.split()) for words in changed], [set(words.split()) for words in others])
-    return any(2 * len(first & second) > len(first | second) for first, second in pairs)
+    return any(first > second or 2 * len(first & second) > len(first | second) for first, second in pairs)
 
 
 def _has_statement_below_opening(paragraphs: dict[str, bool], changed: list[str]) -> bool:

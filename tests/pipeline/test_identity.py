@@ -18,8 +18,14 @@ def test_a_rewrite_about_the_same_person_or_with_a_notice_is_the_same_post() -> 
 
 
 def test_a_redirect_to_an_unrelated_or_older_story_joins_nothing() -> None:
-    assert not identity.is_same_post_after_redirect(FALL, DEATH)
-    assert not identity.is_same_post_after_redirect(DEATH, replace(FALL, title="Star in hospital"))
+    assert not identity.is_same_post_after_redirect(FALL, DEATH, FALL.url)
+    assert not identity.is_same_post_after_redirect(DEATH, replace(FALL, title="Star in hospital"), DEATH.url)
+
+
+def test_only_the_own_url_of_a_post_redirects_to_its_rewrite() -> None:
+    rewrite = replace(DEATH, title="Singer dies in hospital")
+    assert identity.is_same_post_after_redirect(FALL, rewrite, FALL.url)
+    assert not identity.is_same_post_after_redirect(FALL, rewrite, "https://news.example/latest")
 
 
 def test_a_date_in_a_url_is_not_the_number_of_a_post() -> None:

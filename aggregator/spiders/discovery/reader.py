@@ -102,8 +102,9 @@ class SourceReader:
         links = self.spider.resolve_feed_links(self._drop_placeholder_dates(parsed))
         if links and not any(link.is_external or self.spider.is_ours(link.url) for link in links):
             self.fetcher.record_failure(poll, url, "off site")  # the spec needs allowed_domains
-        counts = await self._add_links(poll, self._drop_old_dates_of_new_entries(url, links))
-        if links and not any(map(self.recorder.is_recent, links)):
+        is_all_old = bool(links) and not any(map(self.recorder.is_recent, links))
+        counts = await self._add_links(poll, links if is_all_old else self._drop_old_dates_of_new_entries(url, links))
+        if is_all_old:
             return  # the clock may be ahead, so these links must not count as seen
         self.feed_links[url] = links
         is_retry = self.gaps.pop(url, None) is not None
