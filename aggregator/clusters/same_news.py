@@ -10,6 +10,7 @@ from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.text.openings import skip_front_matter
 from aggregator.text.printable import comparison_key
+from aggregator.text.sentences import split_sentences
 
 TOP_CHARS = 1_000  # the part of a text that has its news; the rest is often background
 CAPTION_CHARS = 450  # room for a caption and the opening below it
@@ -52,7 +53,8 @@ def adds_news(story: StoryText, other: StoryText) -> bool:
     if other.has_opening(story.top):  # some outlets open with background, so the headline still counts
         return len((new_words & story.body_stems) - other.body_stems) >= MIN_OWN_WORDS
     # What is on top is only a caption or a summary if the other story has all that the headline says.
-    is_caption = ShingledText(story.top[:CAPTION_CHARS]).has_opening(other.top)
+    below_first_sentence = " ".join(split_sentences(story.top[:CAPTION_CHARS])[1:])
+    is_caption = ShingledText(below_first_sentence).has_opening(other.top)
     return not story.title or not new_words <= (other.body_stems if is_caption else _all_stems(other.top))
 
 

@@ -3,6 +3,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.support.cli import CliRunner
+from tests.support.follow_ups import BACKGROUND, DEATH, HOSPITAL
 from tests.support.wire_texts import EDITED_WIRE_TEXT, INDEPENDENT_TEXT, WIRE_TEXT
 
 
@@ -81,3 +82,12 @@ def test_a_single_url_is_rejected(run: CliRunner) -> None:
     result = run("urls", "same", "https://example.com/")
     assert result.returncode == 1
     assert "pass two" in result.stderr
+
+
+def test_a_follow_up_is_derived_from_the_earlier_text_but_not_the_same(run, tmp_path):
+    docs = ({"id": title, "title": title, "text": f"{opening}\n\n{BACKGROUND}"} for title, opening in (HOSPITAL, DEATH))
+    (tmp_path / "docs").write_text("\n".join(map(json.dumps, docs)))
+    (tmp_path / "pairs").write_text(json.dumps({"a": HOSPITAL[0], "b": DEATH[0]}))
+    output = run("duplicates", "score", "--docs", str(tmp_path / "docs"), "--pairs", str(tmp_path / "pairs")).stdout
+    assert json.loads(output)["score"] > 0.5
+    assert not json.loads(output)["same"]
