@@ -20,6 +20,7 @@ from aggregator.watch import Pace, Watch, WatchQueryParser, add_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.scope import WatchScope
 from benchmarks import labelled
+from benchmarks.results import NO_FLOORS
 
 QUERY = 'about:"Ariana Grande" OR about:"Taylor Swift" OR about:"Kanye West"'
 PACES: tuple[Pace, ...] = ("15m", "urgent")
@@ -135,6 +136,7 @@ def main() -> None:
             print_weeks(regular, urgent, start, weeks)
             if options.show:
                 print_urgent(urgent)
+    print(NO_FLOORS)
 
 
 if __name__ == "__main__":

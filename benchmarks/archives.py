@@ -7,7 +7,6 @@ shipped sites.
 
 import argparse
 import gzip
-import sys
 import time
 from itertools import count, cycle
 from pathlib import Path
@@ -18,10 +17,10 @@ from aggregator.config import project
 from aggregator.pipeline.foreign_pages import SiteFinder
 from aggregator.pipeline.specs import load_spiders
 from benchmarks import labelled
+from benchmarks.results import Results
 
 HOSTS = 5000
 MAX_PAGES = 200
-MIN_MB_PER_S = 100
 
 
 def write_archive(path: Path, bodies: list[bytes], size_bytes: int) -> None:
@@ -57,8 +56,7 @@ def main() -> None:
             imported_count = sum(1 for _ in reader.read(file))
         speed = reader.counts.size_bytes / 1e6 / (time.process_time() - start_s)
     print(f"{reader.counts.skipped.total()} pages skipped, {imported_count} imported: {speed:.0f} MB/s")
-    if speed < MIN_MB_PER_S:
-        sys.exit(f"slower than {MIN_MB_PER_S} MB/s")
+    Results({"skipped_mb_per_s": speed}).check_floors("archives")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Clusters on labelled events: `python -m benchmarks.clusters [--no-peers]`.
+"""Clusters on labelled events: `python -m benchmarks.clusters [--peers]`.
 
 1. Headlines with summaries, on each labelled day after two weeks of history: pairwise precision, recall and F1, at the
    threshold in use and at neighbouring ones.
@@ -27,7 +27,7 @@ from aggregator.clusters import ClusterInput, assign_events, events, profile
 from aggregator.model import TaggedPerson
 from aggregator.people import tagger
 from benchmarks import labelled
-from benchmarks.environments import python_with
+from benchmarks.environments import add_peers_option, python_with
 from benchmarks.results import Results
 
 ORDERS = 10
@@ -171,7 +171,7 @@ def _format_scores(scores: Sequence[Row]) -> str:
 def main() -> None:
     """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="skip the baselines, which need their own environments")
+    add_peers_option(parser, "the baselines")
     options = parser.parse_args()
     root, results = labelled.locate("duplicates"), Results()
     rows = [json.loads(line) for line in (root / "stories.jsonl").read_text().splitlines()]
@@ -179,7 +179,7 @@ def main() -> None:
     score_days(results, labelled.locate("stream"))
     with tempfile.TemporaryDirectory() as folder:
         score_full_texts(results, rows, orders, root, Path(folder))
-        if not options.no_peers:
+        if options.peers:
             score_baseline(results, orders, root, Path(folder))
     results.check_floors("clusters")
 

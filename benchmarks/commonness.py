@@ -6,6 +6,7 @@ a prior with the weight of `ENGLISH_STORIES` stories, which is combined with one
 stories. Clustering is measured on later days.
 """
 
+import argparse
 import gzip
 import json
 import math
@@ -15,8 +16,9 @@ from collections import Counter, defaultdict
 from aggregator.clusters.commonness import DATA, MAX_WEIGHT
 from aggregator.clusters.words import base_form, count_terms
 from benchmarks import labelled
-from benchmarks.environments import python_with
+from benchmarks.environments import python_with, require_package
 
+SYMSPELLPY = "symspellpy==6.10.1"
 STORY_WORDS = 160  # less than a real story has, because words repeat within a story
 MAX_SHARE = 0.8  # share of stories that the most common word is in
 ENGLISH_STORIES = 300
@@ -31,8 +33,11 @@ print(json.dumps([line.split() for line in file.read_text("utf-8-sig").splitline
 
 def main() -> None:
     """Write the table."""
+    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
+    parser.add_argument("--install", action="store_true", help="install symspellpy in a separate environment")
+    require_package(SYMSPELLPY, may_install=parser.parse_args().install)
     output = subprocess.run(
-        [python_with("symspellpy==6.10.1"), "-c", DICTIONARY_SCRIPT], capture_output=True, text=True, check=True
+        [python_with(SYMSPELLPY), "-c", DICTIONARY_SCRIPT], capture_output=True, text=True, check=True
     ).stdout
     counts: dict[str, int] = defaultdict(int)
     for word, count in json.loads(output):

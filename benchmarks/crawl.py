@@ -1,9 +1,9 @@
-"""Crawl speed on real pages: `python -m benchmarks.crawl [--repeats N] [--pages N] [--copies N] [--no-peers]`.
+"""Crawl speed on real pages: `python -m benchmarks.crawl [--repeats N] [--pages N] [--copies N] [--peers]`.
 
 Serves the labelled pages as outlets on loopback and crawls them with the real spiders into both backends. Prints the
 outcomes of the pages and the extraction scores. Compares speed, CPU time and memory with trafilatura alone, a minimal
-Scrapy spider with trafilatura in two processes (the baseline), and news-please. Times include start-up and shutdown.
-Exits with status 1 if a result misses its floor.
+Scrapy spider with trafilatura in two processes (the baseline), and, with --peers, news-please. Times include start-up
+and shutdown. Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -17,7 +17,7 @@ from pathlib import Path
 
 from benchmarks.crawl_checks import compare_backends, report_extraction_scores, report_outcomes
 from benchmarks.crawl_setup import CrawlSetup
-from benchmarks.environments import python_with
+from benchmarks.environments import add_peers_option, python_with
 from benchmarks.outlets import FEED_PREFIX, OutletServer
 from benchmarks.resources import ResourceUsage
 from benchmarks.results import Results
@@ -52,7 +52,7 @@ def run_crawls(
             )
         costs["baseline"].append((setup.page_count, setup.measure_baseline(outlets, number)))
         costs["bare trafilatura"].append((setup.page_count, setup.measure_trafilatura()))
-        if not options.no_peers:
+        if options.peers:
             costs["news-please"].append(
                 (setup.page_count, setup.measure_news_please(outlets, python_with(NEWS_PLEASE)))
             )
@@ -112,7 +112,7 @@ def main() -> None:
     parser.add_argument("--repeats", type=int, default=3, help="crawls with each crawler; medians are compared")
     parser.add_argument("--pages", type=int, default=1500, help="different pages; the 265 that are scored come first")
     parser.add_argument("--copies", type=int, default=1, help="how often each page is served; scores use the first")
-    parser.add_argument("--no-peers", action="store_true", help="without news-please, which needs its own environment")
+    add_peers_option(parser, "news-please")
     options = parser.parse_args()
     results = Results()
     with tempfile.TemporaryDirectory() as folder:

@@ -1,14 +1,15 @@
-"""Extraction quality against other tools: `python -m benchmarks.extraction [--no-peers] [--sets …] [--every N]`.
+"""Extraction quality against other tools: `python -m benchmarks.extraction [--peers] [--sets …] [--every N]`.
 
-Runs this project, trafilatura (default, precision, fast), newspaper4k, news-please, goose3 and readability-lxml on the
-labelled pages, taking turns page by page. The measures are body F1, precision, recall and exact text; author F1; same
+--scrapinghub CHECKOUT scores the bodies of scrapinghub/article-extraction-benchmark instead, and needs no other data.
+
+Runs this project and trafilatura (with --peers, also its other modes, newspaper4k, news-please, goose3 and readability)
+on the labelled pages, taking turns. The measures are body F1, precision, recall and exact text; author F1; same
 day (of publication, or of either publication or update, since some labels have the displayed date); same minute (for
 all labels, and for those with a time); and title. They are printed for all pages, by language, by source, for tabloids,
 and for two groups of publishers: "fit" (three in four, whose errors may be studied) and "decide" (the rest).
 
 Also prints a paired bootstrap of the difference in body F1 from trafilatura, how well stories are distinguished from
-other pages, CPU time and memory. Without the labelled data it uses only the tests' sample pages. Exits with status
-1 if a result misses its floor.
+other pages, CPU time and memory. Exits with status 1 if a result misses its floor, or the data is missing.
 """
 
 import argparse
@@ -19,10 +20,11 @@ from pathlib import Path
 from statistics import fmean, harmonic_mean
 from typing import Any
 
-from benchmarks import labelled
-from benchmarks.extractor_runs import OURS, PEERS, ExtractorRun, run_extractors
+from benchmarks import labelled, scrapinghub
+from benchmarks.environments import add_peers_option
+from benchmarks.extractor_runs import BASELINE, OURS, PEERS, ExtractorRun, run_extractors
 from benchmarks.labelled import LabelledPage
-from benchmarks.results import Results
+from benchmarks.results import NO_FLOORS, Results
 from tests.support.sample_pages import extract_page, load_sample_pages, score_extractions
 
 SETS: Mapping[str, tuple[str, ...]] = {
@@ -32,7 +34,6 @@ SETS: Mapping[str, tuple[str, ...]] = {
     "wcxb": ("extraction", "wcxb"),
     "postlight": ("extraction", "postlight"),
 }
-BASELINE = "trafilatura"
 MEASURES = {
     "body_f1": "body F1", "body_p": "precision", "body_r": "recall", "body_acc": "exact text", "author_f1": "author F1",
     "date_day": "same day", "date_either": "day, either", "date_minute": "same minute",
@@ -213,15 +214,24 @@ def report_costs(results: Results, name: str, count: int, runs: Mapping[str, Ext
 def main() -> None:
     """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="compare only with trafilatura's defaults")
+    add_peers_option(parser, "the other extractors")
     parser.add_argument(
         "--sets", nargs="+", choices=list(SETS), default=list(SETS), help="sets of pages (default: all)"
     )
     parser.add_argument("--every", type=int, default=1, metavar="N", help="only every Nth page, for a quick look")
+    parser.add_argument(
+        "--scrapinghub", type=Path, metavar="CHECKOUT", help=f"score a checkout of {scrapinghub.REPOSITORY}"
+    )
     options = parser.parse_args()
+    if options.every < 1:
+        parser.error("--every must be 1 or more")
     results = Results()
+    names = [OURS, *PEERS] if options.peers else [OURS, BASELINE]
+    if options.scrapinghub:
+        pages = scrapinghub.read_checkout(options.scrapinghub)[:: options.every]
+        scrapinghub.report_bodies(results, pages, run_extractors(pages, names))
+        results.check_floors("scrapinghub")
 
-    names = [OURS, BASELINE] if options.no_peers else [OURS, *PEERS]
     extractions = {sample.id: (sample, extract_page(sample.page)) for sample in load_sample_pages()}
     for name, share in score_extractions(extractions).items():
         results.record(f"sample pages: {name} {share:.3f}", **{f"written_{name}": share})
@@ -236,8 +246,9 @@ def main() -> None:
         report_dropped_kinds(pages, runs[OURS])
         report_body_choice(results, name, pages, runs[OURS])
         report_costs(results, name, len(pages), runs)
-    if options.every == 1:  # the floors apply to the complete sets
+    if options.every == 1 or missing_data:  # the floors apply to the complete sets
         results.check_floors("extraction")
+    print(NO_FLOORS)
 
 
 if __name__ == "__main__":

@@ -17,6 +17,7 @@ from benchmarks.labelled import LabelledPage
 ROOT = Path(__file__).parent.parent
 SCRIPT = ROOT / "benchmarks" / "peers" / "extractors.py"
 OURS = "ours"
+BASELINE = "trafilatura"
 TIMEOUT_S = 60.0  # per page; a slower extractor is killed and its result counts as empty
 THREADS = min(2, os.cpu_count() or 1)
 PEERS: Mapping[str, str | None] = {

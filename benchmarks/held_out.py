@@ -28,8 +28,10 @@ from aggregator.reading.kind.features import page_features, visible_text
 from aggregator.reading.titles import find_headline
 from benchmarks import kinds as weights
 from benchmarks import labelled
+from benchmarks.environments import require_package
 from benchmarks.extraction import SETS, TABLOIDS
 from benchmarks.labelled import LabelledPage
+from benchmarks.results import NO_FLOORS
 
 MATCH_NOTHING = re.compile(r"(?!)")
 ALL = "all rules"
@@ -226,7 +228,10 @@ def main() -> None:
     parser.add_argument(
         "--only", nargs="+", choices=MEASURES, default=MEASURES, help="measures to compute (default: all)"
     )
+    parser.add_argument("--install", action="store_true", help="install scikit-learn in a separate environment")
     options = parser.parse_args()
+    if "body" in options.only:
+        require_package(weights.SCIKIT_LEARN, may_install=options.install)
     tasks = [(name, page, options.only) for name in SETS for page in labelled.read_pages(*SETS[name])[:: options.every]]
     with ProcessPoolExecutor(2) as pool:
         pages = list(pool.map(score_page, tasks, chunksize=8))
@@ -251,6 +256,7 @@ def main() -> None:
         total_gain = mean(pages, rule.measure) - mean(pages, rule.measure, rule.name)
         helped, harmed = sum(gain > 0 for gain in gains), sum(gain < 0 for gain in gains)
         print(f"{rule.name:28s}{total_gain:+8.4f}{helped:8d}{harmed:8d}")
+    print(NO_FLOORS)
 
 
 if __name__ == "__main__":

@@ -28,7 +28,7 @@ from aggregator.reading.kind.features import page_features, visible_text
 from aggregator.reading.kind.stubs import MIN_STORY_WORDS
 from aggregator.reading.markup.blocks import count_words
 from benchmarks import labelled
-from benchmarks.environments import python_with
+from benchmarks.environments import python_with, require_package
 from benchmarks.labelled import LabelledPage
 
 SCIKIT_LEARN = "scikit-learn==1.9.1"
@@ -145,7 +145,9 @@ def main() -> None:
     """Fit the model, print its scores and, with --write, save it."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--write", action="store_true", help="save the weights in the package")
+    parser.add_argument("--install", action="store_true", help="install scikit-learn in a separate environment")
     options = parser.parse_args()
+    require_package(SCIKIT_LEARN, may_install=options.install)
     samples = load_rows()
     model = fit_model(samples)
     print(

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.text.urls import site_of
+from benchmarks.results import DATA_DOCS
 
 DATA_VARIABLE = "AGGREGATOR_BENCHMARK_DATA"
 DEFAULT_DIRECTORY = Path(__file__).parent.parent.parent / "shared" / "benchmarks"
@@ -30,7 +31,7 @@ def describe_missing(*parts: str) -> str | None:
     path = _data_path(*parts)
     if path.exists():
         return None
-    return f"labelled data not found: {path} does not exist; set {DATA_VARIABLE} to its directory"
+    return f"labelled data not found: {path} does not exist; set {DATA_VARIABLE} to its directory (see {DATA_DOCS})"
 
 
 def _data_path(*parts: str) -> Path:

@@ -1,7 +1,7 @@
-"""Quality and speed of people tagging: `python -m benchmarks.people [--no-peers]`.
+"""Quality and speed of people tagging: `python -m benchmarks.people [--peers]`.
 
-Tags the labelled headlines, stories and entity-linking sets with `aggregator people tag`, with exact matching of our
-canonical names, and with spaCy's small English model plus a lookup. Prints scores, speed, memory, and the gazetteer's
+Tags the labelled headlines, stories and entity-linking sets with `aggregator people tag`. --peers adds exact matching
+of our canonical names, and spaCy's small English model plus a lookup. Prints scores, speed, memory, and the gazetteer's
 coverage of a list of celebrities. Without the labelled data it uses only the test passages. Exits with
 status 1 if a result misses its floor.
 """
@@ -16,6 +16,7 @@ from pathlib import Path
 from aggregator.people import Tagger, load
 from benchmarks import labelled
 from benchmarks.coverage import report_coverage
+from benchmarks.environments import add_peers_option
 from benchmarks.languages import score_languages
 from benchmarks.results import Results
 from benchmarks.taggers import Row, TaggerRun, Taggers
@@ -94,7 +95,7 @@ def run_taggers(rows: Sequence[Row], folder: Path, with_peers: bool) -> Mapping[
 def main() -> None:
     """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="skip exact matching and spaCy")
+    add_peers_option(parser, "exact matching and spaCy")
     options = parser.parse_args()
     results = Results()
     missing_data = labelled.describe_missing("people")
@@ -102,7 +103,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         sets = None if missing_data else LabelledSets((*GOSSIP_SETS, *GENERAL_SETS), folder, gazetteer)
-        runs = run_taggers([*read_test_passages(), *(sets.rows if sets else ())], folder, not options.no_peers)
+        runs = run_taggers([*read_test_passages(), *(sets.rows if sets else ())], folder, options.peers)
         scores = {name: score_tagger(run.answers, sets) for name, run in runs.items()}
         score_languages(results, Tagger(gazetteer), folder)
     print_table(runs, scores)

@@ -16,6 +16,7 @@ from aggregator.query.nodes import Between, Everything
 from aggregator.report import build_report
 from aggregator.text.days import Clock
 from benchmarks.corpus import Corpus, fill, time_of
+from benchmarks.results import NO_FLOORS
 
 PEOPLE = 3
 PERIODS_DAYS = (7, 30, 365)
@@ -44,6 +45,7 @@ def main() -> None:
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:
         measure((options.index or Path(scratch) / "index").absolute(), options.stories)
+    print(NO_FLOORS)
 
 
 if __name__ == "__main__":

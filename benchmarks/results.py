@@ -10,6 +10,8 @@ from typing import NoReturn
 from tests.support.effort import measure_unit_s
 
 FLOORS = Path(__file__).parent / "floors.toml"
+DATA_DOCS = "docs/benchmarks.md#data"
+NO_FLOORS = "Measured 0 floors: none applies to this run, so it is a report and not a check."
 
 
 @dataclass(slots=True)
@@ -30,19 +32,32 @@ class Results:
 
     def missed_floors(self, section: str) -> list[str]:
         """Return a message for each missed floor of the section. A name that ends in _max is an upper limit."""
-        floors = tomllib.loads(FLOORS.read_text())[section]
         failures = []
-        for name, floor in floors.items():
+        for name, floor in _read_floors(section).items():
             figure = self.figures.get(name.removesuffix("_max"))
             if figure is None:
                 continue
-            is_missed = figure > floor if name.endswith("_max") else figure < floor
-            if is_missed:
+            is_met = figure <= floor if name.endswith("_max") else figure >= floor
+            if not is_met:
                 failures.append(f"{name}: {figure:.3f}, floor {floor}")
         return failures
 
     def check_floors(self, section: str) -> NoReturn:
-        """Print the missed floors of the section, and exit with status 1 if there are any."""
-        failures = self.missed_floors(section)
-        print("Missed floors:" if failures else "All floors are met.", *failures, sep="\n")
+        """Print how many floors were measured and met. Exit with status 1 if one was missed or none was measured."""
+        floors, failures = _read_floors(section), self.missed_floors(section)
+        unmeasured = [name for name in floors if name.removesuffix("_max") not in self.figures]
+        measured = len(floors) - len(unmeasured)
+        summary = f"Measured {measured} of {len(floors)} floors"
+        if not measured:
+            print(f"{summary}, so nothing was checked. See {DATA_DOCS}.")
+            sys.exit(1)
+        if unmeasured:
+            print(f"Not measured: {', '.join(unmeasured)}. They need other options or more data; see {DATA_DOCS}.")
+        if failures:
+            print("Missed floors:", *failures, sep="\n")
+        print(f"{summary}: {measured - len(failures)} met, {len(failures)} missed.")
         sys.exit(bool(failures))
+
+
+def _read_floors(section: str) -> dict[str, float]:
+    return dict(tomllib.loads(FLOORS.read_text())[section])
