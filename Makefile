@@ -15,11 +15,14 @@ demo: $(VENV)/run  ## crawl the bundled demo outlets into an embedded index, sea
 crawl: $(VENV)/run  ## crawl the real sites
 	$(BIN)/aggregator crawl
 
-test: $(VENV)/test  ## run all tests, on a real Elasticsearch and OpenSearch too; ARGS=--cov measures coverage, in twice the time
+test: $(VENV)/test  ## run all tests, on real search servers too, in 20 to 30 minutes on two cores; PART=core, contract, servers or installed runs one part
+	@test -n "$(PART)" || echo "All tests take 20 to 30 minutes on two cores. For less: make test-quick, or make test PART=core."
+ifeq ($(filter-out contract servers,$(PART)),)  # the other parts need no search server
 	$(BIN)/python -m tests.elasticsearch_server fetch-all || test -z "$$CI"
-	$(BIN)/python -m pytest --opensearch=contract $(PARALLEL) $(ARGS)
+endif
+	$(BIN)/python -m pytest $(if $(PART),-p tests.parts --part=$(PART)) --opensearch=contract $(PARALLEL) $(ARGS)
 
-test-quick: $(VENV)/test  ## run the tests that open no socket and start no process
+test-quick: $(VENV)/test  ## run the tests that open no socket and start no process, in about 4 minutes
 	$(BIN)/python -m pytest -p tests.quick --numprocesses=auto --dist=loadfile -rfE $(ARGS)
 
 test-read-only:  ## install the wheel read-only for PYTHON, and use it as an unprivileged user
@@ -39,7 +42,7 @@ lint: $(VENV)/test  ## style, types, the gazetteer, and the links of the docs
 	$(BIN)/aggregator people check
 	$(BUILD_DOCS)
 
-check: lint test  ## what must pass before a commit
+check: lint test  ## lint, then test; PART works here too
 
 docs: $(VENV)/test  ## regenerate the reference pages and build the site in build/docs; `mkdocs serve` shows it
 	$(BIN)/python -m docs.reference
@@ -63,6 +66,7 @@ clean:  ## remove the environment and what was built; var/ stays
 
 $(VENV)/bin/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or newer is needed; say which: make PYTHON=python3.12 ...")'
+	@$(PYTHON) -c 'import ensurepip' 2>/dev/null || { echo "$(PYTHON) cannot create virtual environments; on Debian or Ubuntu: apt-get install python3-venv" >&2; exit 1; }
 	$(PYTHON) -m venv $(VENV)
 
 $(VENV)/run: requirements.lock pyproject.toml | $(VENV)/bin/python

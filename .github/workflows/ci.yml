@@ -11,9 +11,15 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [core, contract, servers, installed]
     container:
       image: debian:bookworm # .ci/run installs Debian's packages, as root
-      options: --init --shm-size=4g # the tests need orphaned processes to be reaped, and write to /dev/shm
+      # The tests need orphaned processes to be reaped, and run programs from /dev/shm. The test of a full disk
+      # calls unshare and mount, which Docker allows only with the last two options.
+      options: --init --tmpfs /dev/shm:rw,exec,size=4g,mode=1777 --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 40
     steps:
       - name: Install the base system
@@ -28,6 +34,7 @@ jobs:
           distribution: temurin
           java-version: "21"
       - uses: mamba-org/setup-micromamba@v3
+        if: matrix.part == 'installed'
         with:
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}

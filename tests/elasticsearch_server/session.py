@@ -17,11 +17,13 @@ MIN_FREE_BYTES = 2 << 30  # the tests need a tenth of it
 
 
 def find_memory_folder() -> Path | None:
-    """Return a folder in memory for a server's data, or None if this machine has none.
+    """Return a folder in memory for temporary files, or None if this machine has none that may hold programs.
 
     The server syncs many times while it creates an index: that takes 8 s on a busy disk, and 2 s in memory.
     """
-    return SHM if SHM.is_dir() and shutil.disk_usage(SHM).free > MIN_FREE_BYTES else None
+    if not SHM.is_dir() or os.statvfs(SHM).f_flag & os.ST_NOEXEC:  # Docker mounts it like that
+        return None
+    return SHM if shutil.disk_usage(SHM).free > MIN_FREE_BYTES else None
 
 
 @contextmanager
