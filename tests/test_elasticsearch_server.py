@@ -4,11 +4,12 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 from tests.elasticsearch_server import __main__ as command
-from tests.elasticsearch_server import distribution
+from tests.elasticsearch_server import distribution, session
 from tests.elasticsearch_server.distribution import (
     ELASTICSEARCH,
     OPENSEARCH,
@@ -19,6 +20,7 @@ from tests.elasticsearch_server.distribution import (
 )
 from tests.elasticsearch_server.node import is_running
 from tests.support.skipping import skip_unless_ci
+from tests.support.waiting import WAIT_LIMIT_S
 
 VERSION = ELASTICSEARCH.version
 FAKE_MAVEN = """#!{python}
@@ -96,7 +98,7 @@ def test_two_concurrent_fetches_leave_one_complete_server(
     install_fake_maven(tmp_path, monkeypatch)
     fetch_command = [sys.executable, "-m", "tests.elasticsearch_server", "fetch"]
     processes = [subprocess.Popen(fetch_command, stdout=subprocess.PIPE) for _ in range(2)]
-    assert {process.communicate(timeout=60)[0].decode().strip() for process in processes} == {
+    assert {process.communicate(timeout=WAIT_LIMIT_S)[0].decode().strip() for process in processes} == {
         str(cache_dir / f"elasticsearch-{VERSION}")
     }
     assert len(list(cache_dir.iterdir())) == 1
@@ -184,3 +186,14 @@ def test_without_a_server_tests_fail_in_ci_and_are_skipped_elsewhere(
     with pytest.raises(kinds, match="no mvn") as error:
         skip_unless_ci("there is no mvn")
     assert error.type.__name__ == outcome
+
+
+@pytest.mark.parametrize("may_execute", [True, False])
+def test_memory_is_used_only_if_it_may_hold_programs(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, may_execute: bool
+) -> None:
+    monkeypatch.setattr(session, "SHM", tmp_path)
+    monkeypatch.setattr("shutil.disk_usage", lambda _: SimpleNamespace(free=2 * session.MIN_FREE_BYTES))
+    monkeypatch.setattr(os, "ST_NOEXEC", 8, raising=False)  # only Linux has it
+    monkeypatch.setattr(os, "statvfs", lambda _: SimpleNamespace(f_flag=0 if may_execute else os.ST_NOEXEC))
+    assert session.find_memory_folder() == (tmp_path if may_execute else None)

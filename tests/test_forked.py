@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support import forked
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.mark.parametrize("arguments", [["--version"], ["nosuch"], ["search", "bakery"]])
@@ -27,4 +28,4 @@ def test_a_forked_process_can_be_killed(tmp_path: Path) -> None:
         process = forked.ForkedProcess(["serve", "--port", "0"], tmp_path, os.environ, log, log)
     assert process.poll() is None
     process.kill()
-    assert process.wait(60) == -signal.SIGKILL
+    assert process.wait(WAIT_LIMIT_S) == -signal.SIGKILL

@@ -12,6 +12,7 @@ import pytest
 from tests.support.hostile_routes import ROUTES
 from tests.support.hostile_server import HostileServer, RobotsMode
 from tests.support.http_client import STORY_BYTES, fetch, fetch_status
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.fixture
@@ -96,7 +97,7 @@ def test_concurrent_requests_are_counted(server: HostileServer) -> None:
 def test_a_truncated_or_invalid_request_does_not_stop_the_server(server: HostileServer) -> None:
     host, port = server.address.split(":")
     for data in (b"GET /story", b"\x16\x03\x01\r\n\r\n"):
-        with socket.create_connection((host, int(port)), timeout=20) as connection:
+        with socket.create_connection((host, int(port)), timeout=WAIT_LIMIT_S) as connection:
             connection.sendall(data)
             connection.shutdown(socket.SHUT_WR)
             assert connection.recv(100) == b""
@@ -115,9 +116,9 @@ def test_tls_uses_an_untrusted_certificate() -> None:
         host, port = server.address.split(":")
         assert server.url("/story") == f"https://{server.address}/story"
         with pytest.raises(ssl.SSLCertVerificationError):
-            http.client.HTTPSConnection(host, int(port), timeout=20).request("GET", "/story")
+            http.client.HTTPSConnection(host, int(port), timeout=WAIT_LIMIT_S).request("GET", "/story")
         unverified = ssl._create_unverified_context()  # shows that only the certificate was at fault
-        connection = http.client.HTTPSConnection(host, int(port), timeout=20, context=unverified)
+        connection = http.client.HTTPSConnection(host, int(port), timeout=WAIT_LIMIT_S, context=unverified)
         connection.request("GET", "/story")
         assert connection.getresponse().read() == STORY_BYTES
         connection.close()

@@ -15,6 +15,7 @@ from aggregator import __version__
 from aggregator.demo.outlets import DemoOutlets
 from tests.support.ports import find_free_ports
 from tests.support.virtualenv import VirtualEnv
+from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parent.parent
 STAGES = {"archive", "read", "extract", "date", "people", "attribution", "dedupe", "index", "__init__"}
@@ -159,7 +160,7 @@ def test_the_installed_program_crawls_searches_reads_and_serves(
     with subprocess.Popen(**command, stderr=subprocess.PIPE, text=True) as server:
         assert server.stderr
         address = next(word for word in server.stderr.readline().split() if word.startswith("http://"))
-        with urlopen(address, timeout=60) as response:
+        with urlopen(address, timeout=WAIT_LIMIT_S) as response:
             assert "Celebrity" in response.read().decode()
         server.terminate()
 

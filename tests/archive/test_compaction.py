@@ -10,6 +10,7 @@ from aggregator.archive import compaction, runs
 from aggregator.archive.compaction import compact
 from aggregator.archive.runs import DONE, INCOMING, ArchiveWriter
 from aggregator.model import Page
+from tests.support.waiting import WAIT_LIMIT_S
 
 NOW = datetime(2026, 11, 25, 12, tzinfo=UTC)
 
@@ -93,7 +94,7 @@ def test_pages_removed_during_a_compaction_stay_removed(folder: Path) -> None:
             pages = [*runs.read_records(runs.list_files(folder, DONE)[1])]
             scratch.write_bytes(runs.list_files(folder, DONE)[1].read_bytes()[pages[0].start : pages[0].end])
             scratch.rename(first)
-        compacting.result(timeout=30)
+        compacting.result(timeout=WAIT_LIMIT_S)
     assert "https://isle.example/0" not in list_urls(folder, DONE)
 
 

@@ -13,6 +13,7 @@ from aggregator.cli import main
 from aggregator.cli.stories import search
 from aggregator.errors import BadInput
 from tests.support.cli import MODULE_COMMAND, CliRunner, run_in_subprocess
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def test_the_version_is_reported(run: CliRunner) -> None:
@@ -124,7 +125,7 @@ def test_a_broken_pipe_prints_no_error(populated_dir: Path) -> None:
         read_fd, write_fd = os.pipe()
         os.close(read_fd)
         result = subprocess.run(
-            [*MODULE_COMMAND, *arguments], stdout=write_fd, stderr=subprocess.PIPE, timeout=60, check=False
+            [*MODULE_COMMAND, *arguments], stdout=write_fd, stderr=subprocess.PIPE, timeout=WAIT_LIMIT_S, check=False
         )
         os.close(write_fd)
         assert result.stderr == b"", arguments
@@ -151,7 +152,7 @@ def test_a_full_disk_is_reported(populated_dir: Path, arguments: list[str], unbu
 
 def test_python_m_aggregator_runs_a_command(populated_dir: Path) -> None:
     result = subprocess.run(
-        [*MODULE_COMMAND, "search", "bakery"], capture_output=True, text=True, timeout=60, check=False
+        [*MODULE_COMMAND, "search", "bakery"], capture_output=True, text=True, timeout=WAIT_LIMIT_S, check=False
     )
     assert result.returncode == 0
     assert result.stdout.startswith("Odalys Merrowick opens a bakery\n")

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.demo.__main__ import main
+from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[2]
 
@@ -23,11 +24,11 @@ def test_a_signal_ends_the_process_cleanly(signal_number: signal.Signals) -> Non
         assert process.stderr is not None
         lines = [process.stdout.readline().split() for _ in range(4)]
         addresses = {name: url.removeprefix("http://").rstrip("/") for name, url in lines}
-        connection = http.client.HTTPConnection(addresses["dispatch"], timeout=10)
+        connection = http.client.HTTPConnection(addresses["dispatch"], timeout=WAIT_LIMIT_S)
         connection.request("GET", "/celebrity")
         assert connection.getresponse().status == 200
         process.send_signal(signal_number)  # while the connection is still open
-        assert process.wait(10) == 0
+        assert process.wait(WAIT_LIMIT_S) == 0
         connection.close()
         assert process.stderr.read() == ""
     assert list(addresses) == ["glimmer", "dispatch", "scoopster", "farandula"]

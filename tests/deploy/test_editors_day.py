@@ -23,8 +23,9 @@ from tests.support.noon import find_zone_at_noon
 from tests.support.pages import TITLE, make_article
 from tests.support.ports import find_free_ports
 from tests.support.project import SITES_PACKAGE, Project, wait_until
+from tests.support.waiting import WAIT_LIMIT_S
 
-pytestmark = pytest.mark.timeout(900)
+pytestmark = pytest.mark.timeout(1500)
 POLL_S = 0.2
 EARLIER_CHANGE = {"number": 1, "at": "2026-01-01T00:00:00+00:00", "do": "add", "with": {"name": "Teo Brandt"}}
 
@@ -97,7 +98,7 @@ def serve(deployment: Deployment, log_file: Path) -> Iterator[httpx2.Client]:
     with (
         log_file.open("w") as log,
         deployment.start(arguments, stdout=log, stderr=log) as server,
-        httpx2.Client(base_url=f"http://127.0.0.1:{port}", timeout=200, trust_env=False) as client,
+        httpx2.Client(base_url=f"http://127.0.0.1:{port}", timeout=WAIT_LIMIT_S, trust_env=False) as client,
     ):
 
         def is_healthy() -> bool:

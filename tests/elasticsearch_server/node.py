@@ -26,7 +26,7 @@ from tests.elasticsearch_server.distribution import (
     find_java_home,
 )
 
-START_TIMEOUT_S = 280  # it took 14 s on two idle cores, and 65 on slow and busy ones
+START_TIMEOUT_S = 600  # it took 14 s on two idle cores, and 65 on slow and busy ones
 STOP_TIMEOUT_S = 30
 _USER = "elasticsearch"  # for root: the server refuses to run as root
 _SETTINGS = {

@@ -17,6 +17,7 @@ from aggregator.fetch.throttle import HostThrottles
 from tests.support.fetcher import apply_addon
 from tests.support.forbidden_targets import FORBIDDEN_PORT
 from tests.support.hostile_server import HostileServer
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 class PlainSpider(Spider):
@@ -109,7 +110,7 @@ def test_scrapy_runspider_is_guarded_and_exits_without_warnings(
     environment |= {"SCRAPY_SETTINGS_MODULE": settings, "AGGREGATOR_ARCHIVE_DIR": str(tmp_path / "archive")}
     command = [sys.executable, "-W", "error::ResourceWarning", "-m", "scrapy", "runspider", str(file), *options]
     process = subprocess.run(
-        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=60, check=True
+        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=WAIT_LIMIT_S, check=True
     )
     assert process.stdout.split("\n")[:-1] == [f"GOT {allowed} 1052"]
     assert process.stderr == ""

@@ -7,6 +7,7 @@ import pytest
 from tests.support.exchange import STORY_HTML
 from tests.support.hostile_server import HostileServer
 from tests.support.http_client import STORY_BYTES, fetch, fetch_raw, fetch_status
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def test_soft_errors_have_status_200(server: HostileServer) -> None:
@@ -59,7 +60,7 @@ def test_a_huge_body_has_the_requested_size(server: HostileServer, path: str) ->
 
 
 def test_the_server_survives_a_disconnect_during_a_huge_body(server: HostileServer) -> None:
-    connection = http.client.HTTPConnection(server.address, timeout=20)
+    connection = http.client.HTTPConnection(server.address, timeout=WAIT_LIMIT_S)
     connection.request("GET", "/huge?mb=10000")
     assert b"very long evening" in connection.getresponse().read(1000)
     connection.close()

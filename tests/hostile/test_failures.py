@@ -47,9 +47,10 @@ def test_retry_after_returns_429_once_and_then_a_story(server: HostileServer) ->
 
 
 def test_retry_after_can_send_a_date_and_fail_several_times(server: HostileServer) -> None:
+    before_s = int(time.time())
     responses = [fetch(server, "/retry-after?status=503&as=date&after=60&times=2")[0] for _ in range(2)]
     assert [response.status for response in responses] == [503, 503]
-    assert 50 < parsedate_to_datetime(responses[0].headers["Retry-After"]).timestamp() - time.time() <= 60
+    assert before_s <= parsedate_to_datetime(responses[0].headers["Retry-After"]).timestamp() - 60 <= time.time()
     assert fetch_status(server, "/retry-after?times=2") == 200
 
 

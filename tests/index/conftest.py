@@ -15,6 +15,7 @@ from tests.support.backends import (
     temporary_server_index,
 )
 from tests.support.sample_stories import STORIES
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.fixture(scope="session")
@@ -45,14 +46,14 @@ def address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
 @pytest.fixture
 def index(address: str) -> Iterator[Index]:
     """The open index at `address`."""
-    with closing(open_index(address)) as index:
+    with closing(open_index(address, timeout_s=WAIT_LIMIT_S)) as index:
         yield index
 
 
 @pytest.fixture(params=BACKENDS)
 def unused_index(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Index]:
     """An index that no other test has written to, so that deleted stories don't affect the scores."""
-    with temporary_index(request, tmp_path) as address, closing(open_index(address)) as index:
+    with temporary_index(request, tmp_path) as address, closing(open_index(address, timeout_s=WAIT_LIMIT_S)) as index:
         yield index
 
 

@@ -20,6 +20,7 @@ from aggregator.query.nodes import Everything
 from aggregator.query.parser import parse
 from tests.support.old_schemas import UNDO_SCHEMA_6
 from tests.support.stories import make_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 OLD_VERDICT = Claim("confirmed", "seen")
 NEW_CLAIM = Claim("rumour", "insider")
@@ -156,7 +157,7 @@ def _downgrade_elasticsearch(address: str, stories: Sequence[Story]) -> None:
     change = json.dumps({"doc": {"main_claim": to_dict(OLD_VERDICT), "is": ["confirmed"], "schema": None}})
     lines = "".join(f"{json.dumps({'update': {'_id': stored.id}})}\n{change}\n" for stored in stories)
     request = Request(f"{address}/_bulk?refresh=true", lines.encode(), {"Content-Type": "application/json"})
-    with urlopen(request, timeout=30) as response:
+    with urlopen(request, timeout=WAIT_LIMIT_S) as response:
         assert not json.load(response)["errors"]
 
 
@@ -165,7 +166,7 @@ def read_raw_statuses(address: str) -> set[str]:
     if address.startswith("embedded:"):
         with closing(sqlite3.connect(Path(address.removeprefix("embedded:")) / "record.sqlite")) as db:
             return {status for (status,) in db.execute("SELECT story ->> '$.main_claim.status' FROM stories")}
-    with urlopen(f"{address}/_search?size=100", timeout=30) as response:
+    with urlopen(f"{address}/_search?size=100", timeout=WAIT_LIMIT_S) as response:
         return {hit["_source"]["main_claim"]["status"] for hit in json.load(response)["hits"]["hits"]}
 
 
@@ -210,5 +211,5 @@ def test_a_large_elasticsearch_index_is_migrated_in_a_thread(address: str, monke
     monkeypatch.setattr(story_upgrade, "BATCH_SIZE", 2)
     monkeypatch.setattr(story_upgrade, "BATCHES_AT_STARTUP", 1)
     with closing(open_index(address)) as index:
-        index._upgrade._thread.join(30)  # type: ignore[attr-defined]
+        index._upgrade._thread.join(WAIT_LIMIT_S)  # type: ignore[attr-defined]
         assert len(search_ids(index, "is:rumour")) == 7

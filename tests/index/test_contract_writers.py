@@ -16,6 +16,7 @@ from tests.support.index_writers import (
     write_stories,
 )
 from tests.support.stories import make_page_record, make_person, make_story, make_wire_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.mark.parametrize("run", [run_in_threads, run_in_processes])
@@ -84,7 +85,7 @@ def test_a_reader_gets_consistent_results_during_writes(index: Index, address: s
             index.delete([f"gone{n}"])
             index.refresh()
         stop.set()
-        totals = reading.result(timeout=60)
+        totals = reading.result(timeout=WAIT_LIMIT_S)
     assert totals == sorted(totals)
     assert set(totals) <= set(range(1, 13))
 
@@ -103,7 +104,7 @@ def test_retagging_during_a_crawl_does_not_overwrite_new_text(index: Index, addr
         for _ in range(5):
             for story in stored:
                 index.retag([replace(story, people=(make_person("zora-quill"),))])
-        crawling.result(timeout=60)
+        crawling.result(timeout=WAIT_LIMIT_S)
     final_stories = index.get([story.id for story in stored])
     assert {story and (story.title, story.revision, story.people) for story in final_stories} == {
         ("Second", 2, (make_person("milo-vance"),))

@@ -14,6 +14,7 @@ from aggregator.people import tagger as get_tagger
 from pipelines.people import People
 from tests.support.gazetteer_entries import CAST
 from tests.support.stories import make_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 TAGGER = Tagger(Gazetteer.of(CAST))
 
@@ -102,7 +103,9 @@ def test_prepare_builds_all_shared_tables_before_the_workers_start(tmp_path: Pat
 
 def test_tagging_loads_no_crawler_and_no_language_model() -> None:
     code = "import sys, aggregator.people; print([m for m in ('scrapy', 'trafilatura', 'spacy') if m in sys.modules])"
-    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=60)
+    result = subprocess.run(
+        [sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=WAIT_LIMIT_S
+    )
     assert result.stdout.strip() == "[]"
 
 

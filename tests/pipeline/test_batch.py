@@ -8,6 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from aggregator.pipeline.batch import Batch
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def run_all(batch: Batch[int, int], items: Sequence[int]) -> list[int | BaseException]:
@@ -142,7 +143,7 @@ def test_items_that_take_much_memory_do_not_wait_for_the_pause(arrives_during_th
         await batch(1)
         if arrives_during_the_pause:
             submit(60)
-        await asyncio.wait_for(asyncio.gather(*tasks), 60)
+        await asyncio.wait_for(asyncio.gather(*tasks), WAIT_LIMIT_S)
 
     asyncio.run(submit_items())
     assert calls == [[1], [40, 60]]

@@ -17,7 +17,8 @@ from aggregator.archive.runs import DONE, INCOMING
 from aggregator.model import to_dict
 from tests.support.invented_events import make_events
 from tests.support.mock_site import MockSite
-from tests.support.project import COMMAND_TIMEOUT_S, LONG_AGO, Project, RunningCommand, wait_until
+from tests.support.project import LONG_AGO, Project, RunningCommand, wait_until
+from tests.support.waiting import WAIT_LIMIT_S
 
 STORIES = 20
 
@@ -42,7 +43,7 @@ class RequestLog(list[tuple[str, int]]):
         self._remaining = stories
         self._reached.clear()
         command = start()
-        assert self._reached.wait(COMMAND_TIMEOUT_S)
+        assert self._reached.wait(WAIT_LIMIT_S)
         return command
 
 
@@ -108,7 +109,7 @@ def kill(command: RunningCommand) -> None:
     children = psutil.Process(command.process.pid).children(recursive=True)
     command.process.kill()
     command.process.wait()
-    _, alive = psutil.wait_procs(children, timeout=10)
+    _, alive = psutil.wait_procs(children, timeout=WAIT_LIMIT_S)
     assert not alive
 
 
@@ -175,7 +176,7 @@ def test_a_second_ctrl_c_exits_at_once_and_loses_no_page(
     """After the first Ctrl-C, the crawl waits for a page whose extraction hangs."""
     project.add_site("daily", feeds=(site.url("/feed-that-hangs"),))
     start_with_faulty_stage = partial(
-        project.start, READ_STAGES="tests.support.faulty_stages.FaultyStage", READ_TIMEOUT_S=str(2 * COMMAND_TIMEOUT_S)
+        project.start, READ_STAGES="tests.support.faulty_stages.FaultyStage", READ_TIMEOUT_S=str(2 * WAIT_LIMIT_S)
     )
     command = request_log.wait_for(STORIES, lambda: start_with_faulty_stage("crawl", "--format", "json"))
     wait_until(lambda: len(project.incoming_urls()) == STORIES + 1)  # every page is archived

@@ -8,7 +8,8 @@ from aggregator.schedule.timing.history import JobHistory, JobRecord
 from aggregator.schedule.work.summary import summarise_output
 from aggregator.store.lease import active_leases
 from tests.support.mock_site import MockSite
-from tests.support.project import COMMAND_TIMEOUT_S, Project, RunningCommand, wait_until
+from tests.support.project import Project, RunningCommand, wait_until
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def get_job_record(project: Project, job: str) -> JobRecord:
@@ -22,9 +23,7 @@ def start_blocked_crawl(project: Project, site: MockSite) -> RunningCommand:
     """Start a crawl that blocks on its first story until `site.stories_released` is set."""
     project.add_site("isle", feeds=(site.add_feed("/feed", *(f"/story/{number}" for number in range(30))),))
     site.stories_released.clear()
-    command = project.start(
-        "crawl", "isle", CONCURRENT_REQUESTS_PER_DOMAIN="1", DOWNLOAD_TIMEOUT=str(COMMAND_TIMEOUT_S)
-    )
+    command = project.start("crawl", "isle", CONCURRENT_REQUESTS_PER_DOMAIN="1", DOWNLOAD_TIMEOUT=str(WAIT_LIMIT_S))
     wait_until(lambda: site.statuses("/story/0"))
     return command
 

@@ -24,7 +24,7 @@ def index_url(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
         yield index_url
 
 
-@pytest.mark.timeout(360)
+@pytest.mark.timeout(960)
 def test_every_event_is_one_cluster_and_every_copy_points_to_the_first(tmp_path: Path, index_url: str) -> None:
     rng = random.Random(4)  # with other seeds, two writers sometimes use the same sentences
     events = make_events(rng)

@@ -12,8 +12,7 @@ from types import TracebackType
 from typing import Self
 
 from tests.support.ports import find_free_ports
-
-START_LIMIT_S = 30.0
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 class Missing(Exception):
@@ -56,7 +55,7 @@ class RedisServer:
         command = [program, *(part for name, value in options.items() for part in (f"--{name}", value))]
         with (self.folder / "log").open("ab") as log:
             self._process = subprocess.Popen(command, stdout=log, stderr=log, stdin=subprocess.DEVNULL)
-        deadline = time.monotonic() + START_LIMIT_S
+        deadline = time.monotonic() + WAIT_LIMIT_S
         while not self._is_ready():
             if self._process.poll() is not None or time.monotonic() > deadline:
                 raise RuntimeError(f"Redis did not start: {(self.folder / 'log').read_text()[-500:]}")

@@ -14,8 +14,7 @@ from aggregator.schedule.tasks import BrokerUnavailable
 from aggregator.schedule.timing.plan import Plan
 from aggregator.store.lease import LeaseManager
 from tests.support.clock import FakeClock
-
-WAIT_S = 20.0
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.fixture
@@ -77,6 +76,6 @@ def test_a_second_beat_stands_by_until_the_first_has_ended(
         assert not sent_jobs
         Event().wait(0.01)
     leases.release(first)
-    thread.join(WAIT_S)
+    thread.join(WAIT_LIMIT_S)
     assert len(sent_jobs) == 2
     assert index.get_entry("lease", KEY) is None

@@ -24,7 +24,7 @@ from tests.support.worker_cluster import (
     list_request_gaps_s,
 )
 
-pytestmark = pytest.mark.timeout(1800)
+pytestmark = pytest.mark.timeout(2400)
 NOTHING_QUEUED = "cannot queue jobs"
 
 

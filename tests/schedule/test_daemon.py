@@ -15,8 +15,7 @@ from aggregator.schedule.daemon import Daemon
 from aggregator.schedule.job import Job
 from aggregator.schedule.runner import JobExit
 from tests.support.clock import NOON
-
-WAIT_S = 20.0
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @dataclass
@@ -49,7 +48,7 @@ class FakeRunner:
         if len(self.started_jobs) >= self.expected_jobs:
             self.all_started.set()
         if self.blocks:
-            self.stop_requested.wait(WAIT_S)
+            self.stop_requested.wait(WAIT_LIMIT_S)
         self.running -= 1
         return JobExit(job, self.status, "finished", 0.0)
 
@@ -72,9 +71,9 @@ def run_daemon(
     daemon = Daemon(open_index or (lambda: nullcontext(None)), lambda: FakePlan(list(names)), runner, concurrency)  # type: ignore
     thread = Thread(target=daemon.run)
     thread.start()
-    assert runner.all_started.wait(WAIT_S)
+    assert runner.all_started.wait(WAIT_LIMIT_S)
     daemon.stop()
-    thread.join(WAIT_S)
+    thread.join(WAIT_LIMIT_S)
     assert not thread.is_alive()
 
 

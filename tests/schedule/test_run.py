@@ -17,11 +17,11 @@ from aggregator.index import open_index
 from aggregator.query.nodes import Everything
 from tests.support.ports import find_free_ports
 from tests.support.publishing_sites import PublishingSites
+from tests.support.waiting import WAIT_LIMIT_S
 from tests.support.worker_cluster import POLL_S, START, SharedClock, WorkerCluster, find_overlapping_crawls
 
-WAIT_S = 100.0  # on a busy machine
 DRAIN_S = 30.0
-pytestmark = pytest.mark.timeout(600)
+pytestmark = pytest.mark.timeout(1200)
 
 
 @contextmanager
@@ -35,7 +35,7 @@ def make_idle_cluster(folder: Path) -> Iterator[WorkerCluster]:
 
 
 def wait_for_requests(cluster: WorkerCluster, count: int, name: str = "run") -> None:
-    deadline = time.monotonic() + WAIT_S
+    deadline = time.monotonic() + WAIT_LIMIT_S
     while cluster.count_requests() < count:
         assert time.monotonic() < deadline, cluster.read_logs()
         assert cluster.processes[name].poll() is None, cluster.read_logs()
@@ -65,7 +65,7 @@ def shutdown(tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRe
         children = [*_list_child_pids(cluster.processes[name].pid)]
         started_s = time.monotonic()
         cluster.processes[name].send_signal(signal.SIGTERM)
-        returncode = cluster.processes[name].wait(WAIT_S)
+        returncode = cluster.processes[name].wait(WAIT_LIMIT_S)
         took_s = time.monotonic() - started_s
         survivors = [pid for pid in children if Path(f"/proc/{pid}").exists()]
     return ShutdownResult(metrics, returncode, took_s, children, survivors)

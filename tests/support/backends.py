@@ -12,6 +12,7 @@ import pytest
 
 from aggregator.index import Index, open_index
 from aggregator.model import Story
+from tests.support.waiting import WAIT_LIMIT_S
 
 SERVERS = [pytest.param(name, marks=pytest.mark.elasticsearch) for name in ("elasticsearch", "opensearch")]
 BACKENDS = ("embedded", *SERVERS)
@@ -20,7 +21,9 @@ BACKENDS = ("embedded", *SERVERS)
 def request_json(url: str, method: str = "GET", body: object = None) -> Any:
     """Send a request directly to a search server and return the decoded response."""
     data = None if body is None else json.dumps(body).encode()
-    with urlopen(Request(url, data, {"Content-Type": "application/json"}, method=method), timeout=30) as response:
+    with urlopen(
+        Request(url, data, {"Content-Type": "application/json"}, method=method), timeout=WAIT_LIMIT_S
+    ) as response:
         return json.load(response)
 
 
@@ -48,7 +51,10 @@ def open_filled_index(
     stories: Sequence[Story], request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[Index]:
     """Yield an index with the stories on the backend that `request.param` names."""
-    with temporary_index(request, tmp_path_factory.mktemp("filled")) as address, closing(open_index(address)) as index:
+    with (
+        temporary_index(request, tmp_path_factory.mktemp("filled")) as address,
+        closing(open_index(address, timeout_s=WAIT_LIMIT_S)) as index,
+    ):
         index.put(stories)
         index.refresh()
         yield index

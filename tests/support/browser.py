@@ -6,10 +6,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, Locator, Page
+from playwright.sync_api import Browser, Locator, Page, expect
 
 from aggregator.index import Index
 from aggregator.web.requests import api_keys
+from tests.support.waiting import WAIT_LIMIT_S
 from tests.support.web import NOW
 
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1280, "height": 900}
@@ -17,12 +18,14 @@ AXE_OPTIONS = {
     "runOnly": {"type": "tag", "values": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]},
     "resultTypes": ["violations"],  # skip the details of the rules that pass
 }
+expect.set_options(timeout=1000 * WAIT_LIMIT_S)
 
 
 @contextmanager
 def open_page(browser: Browser, **options: Any) -> Iterator[Page]:
     """Open a page in a new browser context. Fail on console errors, dialogs and requests to other hosts."""
     with browser.new_context(**options) as context:
+        context.set_default_timeout(1000 * WAIT_LIMIT_S)
         page = context.new_page()
         errors: list[str] = []
         page.on("console", lambda message: errors.append(message.text) if message.type == "error" else None)

@@ -26,6 +26,7 @@ from aggregator.pipeline.run import Run
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, Stage
 from tests.support.reactor_process import capture_warnings
+from tests.support.waiting import WAIT_LIMIT_S
 
 DEFAULT_SETTINGS: dict[str, Any] = {
     **{name: value for name, value in vars(settings).items() if name.isupper()},
@@ -102,7 +103,7 @@ class CrawlRunner:
             **overrides,
         }
         arguments = {"address": address} if address else {}
-        return self._process.submit(_crawl, spec, arguments, values, at).result(90)
+        return self._process.submit(_crawl, spec, arguments, values, at).result(WAIT_LIMIT_S)
 
     def get_records(self, *urls: str) -> tuple[PageRecord | None, ...]:
         """Return the page log's record of each URL."""
@@ -125,6 +126,6 @@ def _crawl(
     clock = time_machine.travel(at) if at else nullcontext()
     CollectPages.pages = []
     with capture_warnings() as warnings, clock, Run(Config.load(values)) as run:
-        crawl = asyncio.wait_for(AsyncCrawlerRunner(dict(values)).crawl(spider, **arguments), 60)
+        crawl = asyncio.wait_for(AsyncCrawlerRunner(dict(values)).crawl(spider, **arguments), WAIT_LIMIT_S)
         asyncio.get_event_loop().run_until_complete(crawl)
     return CrawlResult(CollectPages.pages, run.counts_for(spider.name), warnings, run.error)

@@ -8,6 +8,7 @@ from lxml import html
 from aggregator.demo import dispatch, farandula, glimmer, scoopster
 from aggregator.demo.drafts import Draft
 from aggregator.demo.outlets import DemoOutlets
+from tests.support.waiting import WAIT_LIMIT_S
 
 NOW = datetime(2026, 11, 23, 7, 0, 30, tzinfo=UTC)
 STORY_PATHS = {
@@ -22,7 +23,7 @@ def fetch(
     outlets: DemoOutlets, outlet: str, path: str, headers: dict[str, str] | None = None, method: str = "GET"
 ) -> tuple[http.client.HTTPResponse, bytes]:
     """Send a request on a new connection, and return the response and its body."""
-    connection = http.client.HTTPConnection(outlets.addresses[outlet], timeout=10)
+    connection = http.client.HTTPConnection(outlets.addresses[outlet], timeout=WAIT_LIMIT_S)
     try:
         connection.request(method, path, headers=headers or {})
         response = connection.getresponse()

@@ -21,11 +21,11 @@ from pathlib import Path
 from typing import Any, Self
 
 from tests.support.skipping import skip_unless_ci
+from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[2]
 IS_ROOT = os.geteuid() == 0
 NOBODY = 65534
-COMMAND_TIMEOUT_S = 280
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,7 +162,7 @@ class Deployment:
     def run(self, *arguments: str, **options: Any) -> str:
         """Run a command that must succeed, and return its stdout."""
         with self.start(arguments, stdout=subprocess.PIPE, stderr=subprocess.PIPE, **options) as process:
-            stdout, stderr = process.communicate(timeout=COMMAND_TIMEOUT_S)
+            stdout, stderr = process.communicate(timeout=WAIT_LIMIT_S)
         assert process.returncode == 0, stderr
         assert not re.search("Traceback|Permission denied", stderr), stderr
         return stdout

@@ -15,6 +15,7 @@ from twisted.python.failure import Failure
 from aggregator.fetch.addon import Fetch
 from aggregator.fetch.reasons import failure_reason
 from tests.support.reactor_process import capture_warnings
+from tests.support.waiting import WAIT_LIMIT_S
 
 DEFAULT_SETTINGS: dict[str, Any] = {
     "ADDONS": {"aggregator.fetch.addon.Fetch": 100},
@@ -60,7 +61,7 @@ class Fetcher:
         self, *urls: str, meta: Mapping[str, Any] | None = None, stop_at: str | None = None, **settings: Any
     ) -> FetchResult:
         """Request the URLs concurrently. stop_at: a path whose first response stops the crawl, as Ctrl-C would."""
-        return self._process.submit(_fetch, urls, settings, meta or {}, stop_at).result(60)
+        return self._process.submit(_fetch, urls, settings, meta or {}, stop_at).result(WAIT_LIMIT_S)
 
 
 class UrlListSpider(Spider):
@@ -119,7 +120,7 @@ def _fetch(
         runner = AsyncCrawlerRunner({**DEFAULT_SETTINGS, **settings})
         crawler = runner.create_crawler(UrlListSpider)
         crawler.signals.connect(on_response, signal=signals.response_downloaded)
-        asyncio.get_event_loop().run_until_complete(asyncio.wait_for(run(), 30))
+        asyncio.get_event_loop().run_until_complete(asyncio.wait_for(run(), WAIT_LIMIT_S))
     stats = {name: str(value) for name, value in crawler.stats.get_stats().items()}
     return FetchResult(outcomes, stats, tuple(warnings))
 

@@ -29,6 +29,8 @@ from shutil import rmtree
 from tempfile import TemporaryFile, mkdtemp
 from typing import IO, NoReturn
 
+from tests.support.waiting import WAIT_LIMIT_S
+
 ROOT = Path(__file__).parents[2]
 PRELOADED_PACKAGES = ("cli", "fetch", "index", "pipeline", "search", "reading", "spiders", "schedule")  # 1.4 s of CPU
 EXTRA_MODULES = ("aggregator.fetch.browser.", "aggregator.index.elastic.opensearch")  # they need optional libraries
@@ -105,7 +107,7 @@ def run(
     arguments: Sequence[str],
     folder: Path,
     environment: Mapping[str, str],
-    timeout: float = 280,
+    timeout: float = WAIT_LIMIT_S,
     program: str = "aggregator",
 ) -> "subprocess.CompletedProcess[str]":
     """Run a command and wait for it, like subprocess.run."""

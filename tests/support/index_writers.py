@@ -10,6 +10,7 @@ from tempfile import TemporaryFile
 from aggregator.index import open_index
 from tests.support.forked import ROOT, ForkedProcess
 from tests.support.stories import make_story, make_wire_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 WRITER_NAMES = ("ann", "bo", "cy")
 STORIES_PER_WRITER = 60
@@ -64,7 +65,7 @@ def run_in_processes(action, address: str) -> list[int]:
             arguments = [action.__name__, address, name]
             processes.append(ForkedProcess(arguments, ROOT, os.environ, output, sys.__stderr__, program=__name__))
             stack.callback(processes[-1].kill)
-        assert [process.wait(timeout=90) for process in processes] == [0] * len(WRITER_NAMES)
+        assert [process.wait(timeout=WAIT_LIMIT_S) for process in processes] == [0] * len(WRITER_NAMES)
         return [int(os.pread(output.fileno(), 100, 0)) for output in outputs]
 
 

@@ -8,6 +8,7 @@ from typing import Any
 from aggregator.index.elastic.migration import Migration
 from aggregator.index.elastic.reindex import Reindexer
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
+from tests.support.waiting import WAIT_LIMIT_S
 
 KILL_POINTS: dict[str, tuple[type[Any], str]] = {
     "creating": (Migration, "_create_index"),
@@ -22,7 +23,7 @@ KILL_POINTS: dict[str, tuple[type[Any], str]] = {
 def make_migration(address: str) -> Migration:
     """Return a migration of the index at the address that reports no progress."""
     parsed = ElasticAddress.parse(address)
-    return Migration(ElasticServer(parsed, timeout_s=30), parsed.name, lambda message: None)
+    return Migration(ElasticServer(parsed, timeout_s=WAIT_LIMIT_S), parsed.name, lambda message: None)
 
 
 def main(address: str, kill_point: str) -> None:

@@ -19,9 +19,9 @@ from aggregator.model import PageRecord, Story
 from aggregator.query.nodes import Everything
 from aggregator.text.urls import canonical
 from tests.support.forked import ForkedProcess
+from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[2]
-COMMAND_TIMEOUT_S = 280.0
 POLL_S = 0.01
 LONG_AGO = datetime(2020, 1, 1, tzinfo=UTC)
 SITES_PACKAGE = "project_sites"
@@ -69,7 +69,7 @@ class RunningCommand:
     def wait(self) -> CommandResult:
         """Wait until the command exits. Fail if it printed a traceback."""
         try:
-            status = self.process.wait(COMMAND_TIMEOUT_S)
+            status = self.process.wait(WAIT_LIMIT_S)
         except subprocess.TimeoutExpired:
             self.process.kill()
             self.process.wait()
@@ -155,7 +155,7 @@ class Project:
         return [page.url for path in runs.list_files(self.archive, INCOMING) for page in runs.read_pages(path)]
 
 
-def wait_until(condition: Callable[[], object], timeout_s: float = COMMAND_TIMEOUT_S, poll_s: float = POLL_S) -> None:
+def wait_until(condition: Callable[[], object], timeout_s: float = WAIT_LIMIT_S, poll_s: float = POLL_S) -> None:
     """Poll until a running command has made the condition true."""
     deadline = time.monotonic() + timeout_s
     while not condition():

@@ -12,6 +12,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import urlsplit
 
+from tests.support.waiting import WAIT_LIMIT_S
+
 ELASTIC_HEADERS = {"X-Elastic-Product": "Elasticsearch"}
 
 
@@ -91,7 +93,7 @@ def closed_port() -> Iterator[int]:
 
 def _forward(request: GatewayRequest, target: str) -> Reply:
     headers = {name: value for name, value in request.headers.items() if name not in ("host", "authorization")}
-    with closing(HTTPConnection(urlsplit(target).netloc, timeout=30)) as connection:
+    with closing(HTTPConnection(urlsplit(target).netloc, timeout=WAIT_LIMIT_S)) as connection:
         connection.request(request.method, request.path, request.body or None, headers)
         response = connection.getresponse()
         product_headers = {name: value for name, value in response.headers.items() if name.lower().startswith("x-")}

@@ -18,6 +18,7 @@ from aggregator.sites.check import SiteCheck, check_sites
 from aggregator.sites.inspection import SiteInspection, inspect_site
 from aggregator.spiders.base import NewsSpider
 from tests.support import forked
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def make_check_config(*hosts: str) -> Config:
@@ -57,7 +58,7 @@ def _call_in_subprocess(function: Any, *arguments: object) -> Any:
     with TemporaryDirectory() as folder:
         path = Path(folder) / "call.pickle"
         path.write_bytes(pickle.dumps((function, arguments)))
-        process = forked.run([str(path)], forked.ROOT, os.environ, timeout=60, program=__name__)
+        process = forked.run([str(path)], forked.ROOT, os.environ, timeout=WAIT_LIMIT_S, program=__name__)
         assert process.returncode == 0, process.stderr
         return pickle.loads(path.read_bytes())
 

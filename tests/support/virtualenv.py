@@ -7,9 +7,10 @@ import venv
 from collections.abc import Iterator
 from pathlib import Path
 
+from tests.support.waiting import WAIT_LIMIT_S
+
 OWN_PACKAGES = ("aggregator", "celebrity_aggregator", "_celebrity_aggregator", "_editable_impl_celebrity_aggregator")
 SCRAPY_SCRIPT = "from scrapy.cmdline import execute\n\nif __name__ == '__main__':\n    execute()\n"
-COMMAND_TIMEOUT_S = 280.0
 
 
 class VirtualEnv:
@@ -36,7 +37,7 @@ class VirtualEnv:
             **self.popen_arguments(*command, cwd=cwd, **settings),
             capture_output=True,
             text=True,
-            timeout=COMMAND_TIMEOUT_S,
+            timeout=WAIT_LIMIT_S,
         )
         assert result.returncode == returncode, result.stderr + result.stdout
         return result.stdout

@@ -25,11 +25,11 @@ from aggregator.schedule.timing.plan import Plan
 from aggregator.store.lease import active_leases
 from tests.support.forked import ForkedProcess
 from tests.support.publishing_sites import PublishingSite, PublishingSites
+from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[2]
 SITECUSTOMIZE_DIR = ROOT / "tests" / "schedule" / "shared_clock"
 START = datetime(2026, 11, 23, 5, tzinfo=UTC)  # a Monday
-STALL_TIMEOUT_S = 90.0  # fail after this long without a request while work is pending
 QUEUE_LOST_AFTER_S = 15.0  # assume that the queue was lost if no queued job starts for this long
 POLL_S = 0.2
 DELAY_S = 0.25  # between two requests to a site; long enough to measure on a busy machine
@@ -149,13 +149,13 @@ class WorkerCluster:
                 queued = queue.queued_jobs(index, now)
                 due = [job for job in self._plan.jobs(index, now) if job.due <= now and job.name.startswith(CRAWL)]
             except IndexUnavailable:
-                assert idle_s < STALL_TIMEOUT_S, self.read_logs()[-3000:]
+                assert idle_s < WAIT_LIMIT_S, self.read_logs()[-3000:]
                 continue
             if not (running or queued or due):
                 return
             if queued and not running and idle_s > QUEUE_LOST_AFTER_S:
                 self.clock.jump_to(now + queue.EXPIRY)
-            assert idle_s < STALL_TIMEOUT_S, self.read_logs()[-3000:]
+            assert idle_s < WAIT_LIMIT_S, self.read_logs()[-3000:]
             Event().wait(POLL_S)
 
     def _make_environment(self, index: str, broker: str) -> Mapping[str, str]:

@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from tests.support.durations import HOUR, MINUTE
+from tests.support.waiting import WAIT_LIMIT_S
 from tests.support.watches import Subscriber, make_outlet_story
 from tests.support.webhooks import run_webhook_server
 
@@ -28,7 +29,7 @@ def test_a_message_in_flight_during_a_kill_is_resent_once_with_the_same_id(
         command = [sys.executable, "-m", "aggregator", "watch", "check"]
         with subprocess.Popen(command, cwd=ROOT, env=environment, stderr=subprocess.DEVNULL) as process:
             hook.on_request = lambda: os.kill(process.pid, signal.SIGKILL)
-            assert process.wait(60) == -signal.SIGKILL
+            assert process.wait(WAIT_LIMIT_S) == -signal.SIGKILL
         hook.on_request = lambda: None
         settings = {"webhook_private_hosts": (hook.host,)}
         assert subscriber.check(now + MINUTE, **settings).busy == 1

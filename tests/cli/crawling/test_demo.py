@@ -18,6 +18,7 @@ from aggregator.errors import BadInput
 from tests.support import forked
 from tests.support.cli import run_in_subprocess
 from tests.support.ports import find_free_ports
+from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[3]
 
@@ -27,7 +28,7 @@ def run_demo(folder: Path, *arguments: str) -> "subprocess.CompletedProcess[str]
     program = os.path.relpath(Path(sys.executable).with_name("aggregator"), ROOT)
     command = [program, "demo", str(folder), *arguments]
     environment = {name: value for name, value in os.environ.items() if not name.startswith("AGGREGATOR_")}
-    return subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=280)
+    return subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=WAIT_LIMIT_S)
 
 
 def test_the_demo_finds_a_celebrity_and_fetches_nothing_twice(tmp_path: Path) -> None:
@@ -60,7 +61,7 @@ def assert_suggested_commands_work(output: str) -> None:
     assert len(commands) > 4
     for command in commands:
         shell_line = f"{cd_command} && {command.replace(' ID ', f' {event} ')}"
-        result = subprocess.run(shell_line, shell=True, cwd=ROOT, capture_output=True, text=True, timeout=60)
+        result = subprocess.run(shell_line, shell=True, cwd=ROOT, capture_output=True, text=True, timeout=WAIT_LIMIT_S)
         assert result.returncode == 0, shell_line + result.stderr
 
 
@@ -81,7 +82,7 @@ def test_ctrl_c_during_the_crawl_skips_the_rest_of_the_demo(tmp_path: Path) -> N
         assert process.poll() is None
         time.sleep(0.05)
     process.send_signal(signal.SIGINT)
-    assert process.wait(120) == 130
+    assert process.wait(WAIT_LIMIT_S) == 130
     assert "Odessa Quill" not in (tmp_path / "stdout").read_text(encoding="utf-8")
 
 

@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 from tests.support.cli import CliRunner, parse_slugs, run_in_subprocess
+from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[3]
 SPIDER = '''"""Own desk."""
@@ -103,7 +104,7 @@ def test_on_a_terminal_init_prompts_for_sites_and_a_contact(tmp_path: Path) -> N
     with subprocess.Popen(command, cwd=ROOT, stdin=secondary, stdout=subprocess.PIPE, stderr=secondary) as process:
         os.close(secondary)
         os.write(primary, b"bbc, fr\ndesk@news.example\n")
-        assert process.wait(60) == 0
+        assert process.wait(WAIT_LIMIT_S) == 0
     os.close(primary)
     spider_modules = (tmp_path / "own" / "settings" / "crawl.py").read_text(encoding="utf-8").partition("]")[0]
     assert '"aggregator.spiders.bbc"' in spider_modules

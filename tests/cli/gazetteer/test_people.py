@@ -4,6 +4,7 @@ import sys
 from pathlib import Path
 
 from tests.support.cli import CliRunner
+from tests.support.waiting import WAIT_LIMIT_S
 
 TEXT = "Odalys Merrowick opened a bakery. Merrowick, 35, cut the ribbon with Tavian Brightwater."
 
@@ -124,8 +125,10 @@ def test_invalid_toml_in_the_people_file_is_an_error(run: CliRunner, data_dir: P
     assert "people.toml" in result.stderr
 
 
-def test_tagging_never_loads_scrapy(data_dir: Path) -> None:
+def test_tagging_never_loads_scrapy(data_dir: Path, small_gazetteer_dir: Path) -> None:
     code = (
+        "from pathlib import Path; from aggregator.people.gazetteer import loading\n"
+        f"loading.DATA = Path({str(small_gazetteer_dir)!r})\n"
         "import sys; from aggregator.cli import main; sys.argv = ['aggregator', 'people', 'tag']\n"
         "try: main()\n"
         "except SystemExit: pass\n"
@@ -133,7 +136,7 @@ def test_tagging_never_loads_scrapy(data_dir: Path) -> None:
     )
     line = json.dumps({"id": 1, "title": "Tavian Brightwater", "text": ""})
     result = subprocess.run(
-        [sys.executable, "-c", code], input=line, capture_output=True, text=True, timeout=60, check=False
+        [sys.executable, "-c", code], input=line, capture_output=True, text=True, timeout=WAIT_LIMIT_S, check=False
     )
     assert result.returncode == 0, result.stderr
     assert "tavian-brightwater" in result.stdout

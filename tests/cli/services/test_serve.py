@@ -10,6 +10,7 @@ import pytest
 
 from tests.support.cli import CliRunner
 from tests.support.ports import find_free_ports
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def test_serve_runs_until_it_is_interrupted(populated_dir: Path) -> None:
@@ -20,11 +21,11 @@ def test_serve_runs_until_it_is_interrupted(populated_dir: Path) -> None:
             first_line = process.stderr.readline()
             address = re.search(r"http://127\.0\.0\.1:\d+/", first_line)
             assert address, first_line
-            with urllib.request.urlopen(f"{address[0]}search?q=bakery", timeout=30) as response:
+            with urllib.request.urlopen(f"{address[0]}search?q=bakery", timeout=WAIT_LIMIT_S) as response:
                 assert "Odalys Merrowick opens a" in response.read().decode()
         finally:
             process.send_signal(signal.SIGINT)
-        assert process.wait(30) == 0
+        assert process.wait(WAIT_LIMIT_S) == 0
 
 
 def test_a_port_in_use_is_an_error(run: CliRunner) -> None:
@@ -47,5 +48,7 @@ def test_other_commands_do_not_import_the_web_framework(populated_dir: Path, com
         "try: main()\nexcept SystemExit: pass\n"
         "assert not {'fastapi', 'starlette', 'uvicorn'} & set(sys.modules), sorted(sys.modules)"
     )
-    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=False)
+    result = subprocess.run(
+        [sys.executable, "-c", code], capture_output=True, text=True, timeout=WAIT_LIMIT_S, check=False
+    )
     assert result.returncode == 0, result.stderr

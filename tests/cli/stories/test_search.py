@@ -13,6 +13,7 @@ from tests.support.backends import fill_index
 from tests.support.cli import CliRunner, parse_slugs
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import unique_body
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def test_an_empty_index_says_how_to_fill_it(run: CliRunner) -> None:
@@ -163,7 +164,9 @@ def test_search_does_not_import_heavy_libraries(populated_dir: Path) -> None:
         "bad = {'scrapy', 'twisted', 'trafilatura', 'elasticsearch', 'jinja2', 'dateparser'} & set(sys.modules)\n"
         "assert not bad, bad"
     )
-    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=False)
+    result = subprocess.run(
+        [sys.executable, "-c", code], capture_output=True, text=True, timeout=WAIT_LIMIT_S, check=False
+    )
     assert result.returncode == 0, result.stderr
     assert "1 story" in result.stdout
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.support import forked
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.mark.parametrize(
@@ -23,7 +24,7 @@ def test_progress_is_shown_on_a_terminal_but_not_in_a_pipe(
 ) -> None:
     primary, secondary = pty.openpty()
     with open(os.devnull, "wb") as stdout, open(secondary, "wb") as stderr:
-        returncode = forked.ForkedProcess(arguments, tmp_path, os.environ, stdout, stderr).wait(120)
+        returncode = forked.ForkedProcess(arguments, tmp_path, os.environ, stdout, stderr).wait(WAIT_LIMIT_S)
     terminal_output = os.read(primary, 100_000).decode()
     os.close(primary)
     assert returncode == 0

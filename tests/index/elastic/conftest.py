@@ -7,6 +7,7 @@ import pytest
 
 from aggregator.index.elastic import ElasticIndex
 from tests.support.backends import clear_server_index, temporary_server_index
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.fixture
@@ -27,5 +28,5 @@ def new_address(elasticsearch: str) -> Iterator[str]:
 @pytest.fixture
 def new_index(new_address: str) -> Iterator[ElasticIndex]:
     """The open index at `new_address`."""
-    with closing(ElasticIndex(new_address)) as index:
+    with closing(ElasticIndex(new_address, timeout_s=WAIT_LIMIT_S)) as index:
         yield index

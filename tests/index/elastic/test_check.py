@@ -10,6 +10,7 @@ from aggregator.index.elastic.mapping import SCHEMA
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from tests.support.backends import request_json
 from tests.support.stories import make_story, make_wire_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 pytestmark = pytest.mark.elasticsearch
 
@@ -25,7 +26,7 @@ def address(new_address: str) -> str:
 
 def list_problems(address: str) -> list[str]:
     parsed = ElasticAddress.parse(address)
-    with closing(ElasticServer(parsed, timeout_s=30)) as server:
+    with closing(ElasticServer(parsed, timeout_s=WAIT_LIMIT_S)) as server:
         return [
             problem.description.replace(parsed.name, "NAME") for problem in ElasticChecker(server, parsed.name).run()
         ]

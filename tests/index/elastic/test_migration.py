@@ -27,8 +27,9 @@ from tests.support.backends import request_json
 from tests.support.fault_proxy import FaultProxy
 from tests.support.migration import KILL_POINTS, make_migration
 from tests.support.stories import day, make_page_record, make_story, make_wire_story
+from tests.support.waiting import WAIT_LIMIT_S
 
-pytestmark = [pytest.mark.elasticsearch, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.elasticsearch, pytest.mark.timeout(1200)]
 
 STABLE_STORY_COUNT = 120  # stories that no writer touches
 
@@ -57,7 +58,7 @@ class Workload:
         self._futures.append(self._pool.submit(self._work, work))
 
     def _work(self, work: Callable[[ElasticIndex, int], None]) -> None:
-        with closing(ElasticIndex(self._address, timeout_s=60)) as index:
+        with closing(ElasticIndex(self._address, timeout_s=WAIT_LIMIT_S)) as index:
             for iteration in count():
                 if self._stopping.is_set():
                     return
@@ -78,7 +79,7 @@ class Workload:
     def stop(self) -> None:
         self._stopping.set()
         for future in self._futures:
-            future.result(timeout=120)
+            future.result(timeout=WAIT_LIMIT_S)
 
 
 @contextmanager
@@ -165,7 +166,7 @@ def test_a_migration_under_constant_writes_loses_and_duplicates_nothing(index: E
 def test_a_write_based_on_the_old_index_does_not_overwrite_the_new_one(index: ElasticIndex, address: str) -> None:
     """In the new index, the document has the same sequence number that the slow writer read in the old one."""
     index.put([make_story("a", "First", at=1)])
-    with FaultProxy(address) as proxy, closing(ElasticIndex(proxy.address, timeout_s=60)) as slow_index:
+    with FaultProxy(address) as proxy, closing(ElasticIndex(proxy.address, timeout_s=WAIT_LIMIT_S)) as slow_index:
 
         def migrate_meanwhile() -> None:
             index.put([make_story("a", "Second", at=2)])
@@ -181,7 +182,7 @@ def test_a_write_based_on_the_old_index_does_not_overwrite_the_new_one(index: El
 
 def test_a_late_write_to_a_dropped_index_is_retried_in_the_new_one(index: ElasticIndex, address: str) -> None:
     index.put([make_story("a", "First", at=1)])
-    with FaultProxy(address) as proxy, closing(ElasticIndex(proxy.address, timeout_s=60)) as slow_index:
+    with FaultProxy(address) as proxy, closing(ElasticIndex(proxy.address, timeout_s=WAIT_LIMIT_S)) as slow_index:
 
         def migrate_meanwhile() -> None:
             make_migration(address).run(1, 0)
@@ -203,7 +204,7 @@ def test_a_write_waits_while_the_index_is_blocked(index: ElasticIndex, address: 
         with pytest.raises(TimeoutError):
             writing.result(timeout=0.5)
         request_json(f"{server}/{old}/_settings", "PUT", {"index.blocks.write": None})
-        assert [story.title for story in writing.result(timeout=30)] == ["Second", ""]
+        assert [story.title for story in writing.result(timeout=WAIT_LIMIT_S)] == ["Second", ""]
     assert all(index.get(["a", "b"]))
 
 

@@ -39,11 +39,12 @@ from tests.support.ports import find_free_ports
 from tests.support.project import Project, RunningCommand, wait_until
 from tests.support.skipping import skip_unless_ci
 from tests.support.stories import day, make_page_record, make_story, make_wire_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 DOCUMENT = (Path(__file__).parents[3] / "docs" / "elasticsearch.md").read_text(encoding="utf-8")
 API_KEY_REQUESTS = re.findall(r"POST /_security/api_key\n(\{.*?)\n```", DOCUMENT, re.DOTALL)
 
-pytestmark = [pytest.mark.elasticsearch, pytest.mark.timeout(480)]
+pytestmark = [pytest.mark.elasticsearch, pytest.mark.timeout(1080)]
 
 
 @dataclass(slots=True)
@@ -59,14 +60,18 @@ class SecuredServer:
         request = Request(f"{self.node.url}/_security/api_key", body.encode(), method="POST")
         request.add_header("Authorization", self.security.authorization)
         request.add_header("Content-Type", "application/json")
-        with urlopen(request, timeout=30, context=ssl.create_default_context(cafile=self.security.ca)) as response:
+        with urlopen(
+            request, timeout=WAIT_LIMIT_S, context=ssl.create_default_context(cafile=self.security.ca)
+        ) as response:
             return str(json.load(response)["encoded"])
 
     def open_index(self, name: str, **options: Any) -> ElasticIndex:
         return ElasticIndex(f"{self.node.url}/{name}", **{"ca_certs": self.security.ca, "timeout_s": 30, **options})
 
     def connect(self, **options: Any) -> ElasticServer:
-        return ElasticServer(ElasticAddress.parse(self.node.url), ca_certs=self.security.ca, timeout_s=30, **options)
+        return ElasticServer(
+            ElasticAddress.parse(self.node.url), ca_certs=self.security.ca, timeout_s=WAIT_LIMIT_S, **options
+        )
 
 
 @pytest.fixture(scope="module")
@@ -205,7 +210,7 @@ def use_the_pages(holder: KeyHolder, key: str, story_id: str) -> None:
     server = holder.start("serve", "--port", str(port))
     try:
         wait_until(lambda: "serving" in server.read_stderr() or server.process.poll() is not None)
-        with httpx2.Client(base_url=f"http://127.0.0.1:{port}", timeout=100, trust_env=False) as client:
+        with httpx2.Client(base_url=f"http://127.0.0.1:{port}", timeout=WAIT_LIMIT_S, trust_env=False) as client:
             editor = FormUser(client, None)  # type: ignore[arg-type]
             editor.open("/")
             editor.press(editor.open("/sign-in"), "Sign in", key=key)
@@ -328,9 +333,9 @@ def test_acknowledged_writes_survive_a_killed_server(secured_server: SecuredServ
 
     writer = threading.Thread(target=write)
     writer.start()
-    assert enough_written.wait(60)
+    assert enough_written.wait(WAIT_LIMIT_S)
     secured_server.node.kill()
-    writer.join(60)
+    writer.join(WAIT_LIMIT_S)
     assert not writer.is_alive()
     assert len(acknowledged) >= 80
     port = int(secured_server.node.url.rpartition(":")[2])

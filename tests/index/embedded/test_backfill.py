@@ -18,6 +18,7 @@ from aggregator.query.nodes import And, Between, Constant, Everything, Exact, No
 from aggregator.service.context import AppContext
 from aggregator.web.app import create_app
 from tests.support.stories import day, make_person, make_story
+from tests.support.waiting import WAIT_LIMIT_S
 from tests.support.web import NOW, make_client, make_web_gazetteer
 
 STORY_COUNT = 40
@@ -106,7 +107,7 @@ def test_the_remaining_stories_are_indexed_in_the_background(
     with closing(EmbeddedIndex(tmp_path)) as index:
         for thread in threading.enumerate():
             if thread.name == "fulltext":
-                thread.join(timeout=60)
+                thread.join(timeout=WAIT_LIMIT_S)
         assert index.search(Search(Words("zora"), limit=0)).total == STORY_COUNT
 
 

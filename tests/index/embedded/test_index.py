@@ -20,6 +20,7 @@ from aggregator.index.embedded.indexer import lock_timeout_s
 from aggregator.query.nodes import Between, Everything, Words
 from tests.support.old_schemas import UNDO_SCHEMA_6
 from tests.support.stories import make_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def list_fulltext_folders(folder: Path) -> list[Path]:
@@ -320,7 +321,7 @@ def test_a_failed_background_write_is_retried(
     index.put([make_story("a", "Zora")])
     for thread in threading.enumerate():
         if thread.name == "fulltext":
-            thread.join(timeout=30)
+            thread.join(timeout=WAIT_LIMIT_S)
     assert "could not update the full-text index" in caplog.text
     monkeypatch.undo()
     index.refresh()

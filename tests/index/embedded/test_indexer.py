@@ -10,6 +10,7 @@ from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.index.embedded.fulltext import FulltextWriter
 from tests.support.stories import make_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def test_a_full_batch_is_committed_without_delay(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -30,10 +31,10 @@ def test_a_full_batch_is_committed_without_delay(tmp_path: Path, monkeypatch: py
     try:
         for batch in range(3):  # after the first commit, the longer crawl delay applies
             index.put([make_story(f"{batch}-{number}", "Zora") for number in range(3)])
-            assert commits.acquire(timeout=30)
+            assert commits.acquire(timeout=WAIT_LIMIT_S)
             for thread in threading.enumerate():
                 if thread.name == "fulltext":
-                    thread.join(timeout=30)
+                    thread.join(timeout=WAIT_LIMIT_S)
     finally:
         index.close()
 

@@ -24,6 +24,7 @@ from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
 from aggregator.query.nodes import Everything, Words
 from tests.support.stories import day, make_story, make_wire_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.fixture(scope="module")
@@ -163,8 +164,8 @@ def test_searches_and_writes_continue_during_a_rebuild(folder: Path) -> None:
             EmbeddedMaintenance(folder).rebuild_fulltext(ignore_progress)
         EmbeddedMaintenance(folder).compact_files(ignore_progress)
         stop.set()
-        written_ids = writing.result(timeout=60)
-        assert reading.result(timeout=60)
+        written_ids = writing.result(timeout=WAIT_LIMIT_S)
+        assert reading.result(timeout=WAIT_LIMIT_S)
     with closing(EmbeddedIndex(folder)) as index:
         index.refresh()
         assert index.search(Search(Words("zora"), limit=0, deduplicated=False)).total == 29 + len(written_ids)

@@ -17,6 +17,7 @@ from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot, 
 from aggregator.model import to_json
 from aggregator.query.nodes import Fuzzy, Prefix, Words
 from tests.support.stories import day, make_person, make_story
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def test_recency_keys_sort_newest_first() -> None:
@@ -94,7 +95,9 @@ def test_a_closed_index_keeps_no_fulltext_index_open(tmp_path: Path, monkeypatch
 def test_importing_the_module_loads_no_heavy_library() -> None:
     heavy = ("scrapy", "elasticsearch", "luqum", "dateparser")
     code = f"import sys, aggregator.index.embedded.index; print([name for name in {heavy} if name in sys.modules])"
-    process = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=60)
+    process = subprocess.run(
+        [sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=WAIT_LIMIT_S
+    )
     assert process.stdout.strip() == "[]"
 
 

@@ -20,6 +20,7 @@ from tests.support.archive_runs import make_numbered_page
 from tests.support.backups import NOW, make_config_in
 from tests.support.newsroom import make_full_story
 from tests.support.stories import unique_body
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def test_a_backup_has_all_parts(data_dir: Path, config: Config, index: Index, tmp_path: Path) -> None:
@@ -79,7 +80,7 @@ def test_a_backup_is_consistent_during_concurrent_writes(
     thread = Thread(target=write_until_stopped)
     thread.start()
     try:
-        assert has_written.wait(30)
+        assert has_written.wait(WAIT_LIMIT_S)
         backup = create_backup(index, config, tmp_path / "backups", NOW)
     finally:
         stop.set()

@@ -14,6 +14,7 @@ from tests.support.metrics_data import make_exporter, open_index_with_crawl_stat
 from tests.support.newsroom import NOON
 from tests.support.ports import find_free_ports
 from tests.support.prometheus import parse_metrics
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 @pytest.fixture
@@ -91,7 +92,7 @@ def test_metrics_are_served_on_their_own_port(exporter: MetricsExporter) -> None
     port = find_free_ports(1)
     close = serve_metrics(exporter, "127.0.0.1", port)
     try:
-        with urlopen(f"http://127.0.0.1:{port}/metrics", timeout=10) as response:
+        with urlopen(f"http://127.0.0.1:{port}/metrics", timeout=WAIT_LIMIT_S) as response:
             assert parse_metrics(response.read())["aggregator_index_up",] == 1
         with pytest.raises(BadInput, match="cannot listen on"):
             serve_metrics(exporter, "127.0.0.1", port)

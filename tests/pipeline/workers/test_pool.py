@@ -15,6 +15,7 @@ from aggregator.errors import BadSetting
 from aggregator.model import Page
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
+from tests.support.waiting import WAIT_LIMIT_S
 
 NOW = datetime(2026, 11, 23, tzinfo=UTC)
 
@@ -85,18 +86,18 @@ def test_the_error_names_a_stage_that_cannot_be_imported(path: str) -> None:
 def test_submit_fails_instead_of_restarting_workers_if_a_stage_is_missing() -> None:
     pool = ReaderPool(make_config(read_stages=("nowhere.Stage",)))
     with pytest.raises(BadSetting, match=r"READ_STAGES: 'nowhere.Stage' cannot be imported"):
-        pool.submit(make_page("calm")).result(timeout=30)
+        pool.submit(make_page("calm")).result(timeout=WAIT_LIMIT_S)
     pool.close()
 
 
 def test_ready_resolves_once_a_worker_has_loaded_its_stages(pool: ReaderPool) -> None:
-    assert pool.ready().result(timeout=30) is None
+    assert pool.ready().result(timeout=WAIT_LIMIT_S) is None
 
 
 def test_ready_fails_if_a_stage_is_missing() -> None:
     pool = ReaderPool(make_config(read_stages=("nowhere.Stage",)))
     with pytest.raises(BadSetting, match=r"READ_STAGES: 'nowhere.Stage' cannot be imported"):
-        pool.ready().result(timeout=30)
+        pool.ready().result(timeout=WAIT_LIMIT_S)
     pool.close()
 
 
@@ -133,6 +134,6 @@ def test_ctrl_c_during_startup_does_not_reach_the_workers() -> None:
         assert process.stdout is not None
         assert process.stdout.readline() == "started\n"
         os.killpg(process.pid, signal.SIGINT)
-        _, stderr = process.communicate(timeout=60)
+        _, stderr = process.communicate(timeout=WAIT_LIMIT_S)
     assert process.returncode == 0
     assert stderr == ""

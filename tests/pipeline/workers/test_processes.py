@@ -13,6 +13,7 @@ import psutil
 import pytest
 
 from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool
+from tests.support.waiting import WAIT_LIMIT_S
 
 CONTEXT = multiprocessing.get_context("forkserver")
 
@@ -27,11 +28,11 @@ def pool() -> Iterator[ProcessPool]:
 
 def test_killing_an_idle_worker_loses_no_task(pool: ProcessPool) -> None:
     for _ in range(3):
-        idle_worker = psutil.Process(pool.submit(os.getpid).result(timeout=30))
+        idle_worker = psutil.Process(pool.submit(os.getpid).result(timeout=WAIT_LIMIT_S))
         idle_worker.kill()
-        idle_worker.wait(timeout=30)
+        idle_worker.wait(timeout=WAIT_LIMIT_S)
     sums = [pool.submit(operator.add, number, 1) for number in range(5)]
-    assert [future.result(timeout=30) for future in sums] == [1, 2, 3, 4, 5]
+    assert [future.result(timeout=WAIT_LIMIT_S) for future in sums] == [1, 2, 3, 4, 5]
 
 
 def test_a_worker_is_replaced_after_its_maximum_number_of_tasks(
@@ -39,7 +40,7 @@ def test_a_worker_is_replaced_after_its_maximum_number_of_tasks(
 ) -> None:
     monkeypatch.setattr("aggregator.pipeline.workers.processes.MAX_TASKS_PER_WORKER", 3)
     futures = [pool.submit(os.getpid) for _ in range(7)]
-    first, second, third = dict.fromkeys(future.result(timeout=30) for future in futures)
+    first, second, third = dict.fromkeys(future.result(timeout=WAIT_LIMIT_S) for future in futures)
     assert [future.result() for future in futures] == [first] * 3 + [second] * 3 + [third]
     assert not psutil.pid_exists(first)
 
@@ -48,21 +49,21 @@ def test_a_crash_fails_only_its_own_task(pool: ProcessPool) -> None:
     crash = pool.submit(os._exit, 7)
     after = pool.submit(operator.add, 1, 1)
     with pytest.raises(ProcessExpired) as excinfo:
-        crash.result(timeout=30)
+        crash.result(timeout=WAIT_LIMIT_S)
     assert excinfo.value.exitcode == 7
-    assert after.result(timeout=30) == 2
+    assert after.result(timeout=WAIT_LIMIT_S) == 2
 
 
 def test_a_task_fails_if_no_worker_can_start() -> None:
     pool = ProcessPool(1, CONTEXT, os._exit, (3,))
     with pytest.raises(ProcessExpired, match="exit code 3"):
-        pool.submit(os.getpid).result(timeout=60)
+        pool.submit(os.getpid).result(timeout=WAIT_LIMIT_S)
     pool.close()
 
 
 def test_a_tasks_exception_is_raised_in_the_caller(pool: ProcessPool) -> None:
     with pytest.raises(ZeroDivisionError):
-        pool.submit(operator.floordiv, 1, 0).result(timeout=30)
+        pool.submit(operator.floordiv, 1, 0).result(timeout=WAIT_LIMIT_S)
 
 
 def test_closing_the_pool_cancels_running_tasks(pool: ProcessPool) -> None:
@@ -70,21 +71,21 @@ def test_closing_the_pool_cancels_running_tasks(pool: ProcessPool) -> None:
     pool.submit(os.getpid)
     pool.close()
     with pytest.raises(CancelledError):
-        slow.result(timeout=30)
+        slow.result(timeout=WAIT_LIMIT_S)
 
 
 def test_a_task_submitted_after_closing_is_cancelled(pool: ProcessPool) -> None:
     pool.close()
     with pytest.raises(CancelledError):
-        pool.submit(os.getpid).result(timeout=30)
+        pool.submit(os.getpid).result(timeout=WAIT_LIMIT_S)
 
 
 def test_a_task_that_times_out_is_killed_and_the_next_one_runs(pool: ProcessPool) -> None:
     slow = pool.submit(time.sleep, 3600, timeout_s=0.05)
     after = pool.submit(operator.add, 1, 1)
     with pytest.raises(TimeoutError):
-        slow.result(timeout=30)
-    assert after.result(timeout=30) == 2
+        slow.result(timeout=WAIT_LIMIT_S)
+    assert after.result(timeout=WAIT_LIMIT_S) == 2
 
 
 def raise_unpicklable_error() -> None:
@@ -100,7 +101,7 @@ class UnpicklableError(Exception):
 
 def test_an_unpicklable_exception_becomes_a_runtime_error(pool: ProcessPool) -> None:
     with pytest.raises(RuntimeError, match="UnpicklableError: ab"):
-        pool.submit(raise_unpicklable_error).result(timeout=30)
+        pool.submit(raise_unpicklable_error).result(timeout=WAIT_LIMIT_S)
 
 
 def test_ctrl_c_is_blocked_in_the_fork_server_and_not_in_the_caller() -> None:
@@ -113,6 +114,6 @@ def test_ctrl_c_is_blocked_in_the_fork_server_and_not_in_the_caller() -> None:
         "print(signal.SIGINT in worker_mask, signal.SIGINT in signal.pthread_sigmask(signal.SIG_BLOCK, []))\n"
         "pool.close()\n"
     )
-    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=120)
+    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=WAIT_LIMIT_S)
     assert result.stdout == "True False\n"
     assert result.stderr == ""
