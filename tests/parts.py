@@ -14,9 +14,10 @@ INSTALLED = (
 
 def find_part(item: pytest.Item) -> str:
     """Return the one part that a test belongs to."""
-    if item.get_closest_marker("elasticsearch"):
+    fixtures = getattr(item, "fixturenames", ())
+    if item.get_closest_marker("elasticsearch") or "elasticsearch" in fixtures:
         return "contract" if item.path.name.startswith("test_contract") else "servers"
-    if item.nodeid.startswith(INSTALLED) or "chromium" in getattr(item, "fixturenames", ()):
+    if item.nodeid.startswith(INSTALLED) or "chromium" in fixtures:
         return "installed"
     return "core"
 
