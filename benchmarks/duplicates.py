@@ -1,4 +1,4 @@
-"""Near-duplicates on labelled pairs: `python -m benchmarks.duplicates [--no-peers]`.
+"""Near-duplicates on labelled pairs: `python -m benchmarks.duplicates [--peers]`.
 
 Reports precision, recall and F1 by category at the threshold in use, the recall of candidate selection, and the CPU
 time per story. The baselines are MinHash (rensa, datasketch) and SimHash, each at its best threshold. It also scores
@@ -24,7 +24,7 @@ from aggregator.clusters.window import StoryWindow, cosine_similarity
 from aggregator.dedupe.duplicates import MIN_PROFILE_SIMILARITY
 from aggregator.text.urls import canonical
 from benchmarks import labelled
-from benchmarks.environments import python_with
+from benchmarks.environments import add_peers_option, python_with
 from benchmarks.results import Results
 
 PEERS = {"rensa": "rensa==0.5.0", "datasketch": "datasketch==2.0.0", "simhash": "simhash==2.1.2"}
@@ -151,12 +151,12 @@ def _format_scores(name: str, report: Mapping[str, Any]) -> str:
 def main() -> None:
     """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="skip the baselines, which need their own environments")
+    add_peers_option(parser, "the baselines")
     options = parser.parse_args()
     root, results = labelled.locate("duplicates"), Results()
     with tempfile.TemporaryDirectory() as folder:
         score_pairs(results, root, Path(folder))
-        if not options.no_peers:
+        if options.peers:
             score_baselines(results, root, Path(folder))
     score_headlines(results, labelled.locate("stream"))
     score_planted_duplicates(results, root)
