@@ -248,7 +248,7 @@ class Edition:
     def shown_ids(self) -> set[str]:
         """The ids of the stories that its events quote or link to."""
         items: tuple[DigestEvent | BriefEvent, ...] = (*self.events, *self.also, *self.watched)
-        ids = {story.id for event in self.events for story in (event.lead, *event.others)}
+        ids = {event.lead.id for event in self.events} | {link.id for event in self.events for link in event.others}
         ids.update(brief.id for brief in (*self.also, *self.watched))
         ids.update(link.id for item in items for link in item.related)
         return ids | {item.quote.story for item in items if item.quote}
