@@ -38,7 +38,7 @@ class DigestJudge:
 
     def find_edits(self, urls: Iterable[str], must_haves: set[str]) -> list[tuple[str, str]]:
         """Return the kind and the subject of each edit. A must-have is no repeat on its own day."""
-        edits, today = [], set()
+        edits, today = [], set[str]()
         for url in urls:
             label = self.labels.get(url)
             if label is None or label["grade"] == "junk":
