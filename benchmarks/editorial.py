@@ -14,6 +14,7 @@ import sys
 
 from benchmarks import labelled
 from benchmarks.front_page import score_front_pages
+from benchmarks.results import NO_FLOORS
 
 PARTS = ("newsroom", "front", "languages")
 
@@ -28,6 +29,7 @@ def main() -> None:
             print(score_front_pages(), flush=True)
         else:
             print(labelled.run_scorer(labelled.locate(part, "evaluate.py")), flush=True)
+    print(NO_FLOORS)
 
 
 if __name__ == "__main__":

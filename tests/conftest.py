@@ -2,13 +2,12 @@
 
 import gc
 import os
-import shutil
 from collections.abc import Generator, Iterator
 from contextlib import ExitStack, closing
 from pathlib import Path
 
 import pytest
-from hypothesis import settings
+from hypothesis import HealthCheck, settings
 
 from aggregator.attribution import Attributor, Outlets, load
 from aggregator.index import Index, open_index
@@ -16,12 +15,10 @@ from aggregator.people.gazetteer import loading
 from tests.elasticsearch_server import Missing
 from tests.elasticsearch_server.distribution import ELASTICSEARCH, OPENSEARCH, Distribution
 from tests.elasticsearch_server.selection import SCOPES, deselect_opensearch_tests
-from tests.elasticsearch_server.session import server
+from tests.elasticsearch_server.session import find_memory_folder, server
 from tests.support.skipping import skip_unless_ci
 
-MEMORY = Path("/dev/shm")
-NEEDED_BYTES = 2 << 30  # all tests write 0.3 GB
-if MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > NEEDED_BYTES:  # an index waits for the disk at each write
+if MEMORY := find_memory_folder():  # an index waits for the disk at each write
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(MEMORY))
 
 
@@ -64,7 +61,8 @@ def attributor(outlets: Outlets) -> Attributor:
     return Attributor(outlets)
 
 
-settings.register_profile("tests", deadline=None)  # an example that waits for a busy machine is no failure
+# An example that waits for a busy machine is no failure.
+settings.register_profile("tests", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("tests")
 
 SMALL_GAZETTEER = {
