@@ -176,11 +176,11 @@ def test_a_second_ctrl_c_exits_at_once_and_loses_no_page(
     """After the first Ctrl-C, the crawl waits for a page whose extraction hangs."""
     project.add_site("daily", feeds=(site.url("/feed-that-hangs"),))
     start_with_faulty_stage = partial(
-        project.start, READ_STAGES="tests.support.faulty_stages.FaultyStage", READ_TIMEOUT_S=str(2 * WAIT_LIMIT_S)
+        project.start, READ_STAGES="tests.support.faulty_stages.FaultyStage", READ_TIMEOUT_S=str(WAIT_LIMIT_S)
     )
     command = request_log.wait_for(STORIES, lambda: start_with_faulty_stage("crawl", "--format", "json"))
     wait_until(lambda: len(project.incoming_urls()) == STORIES + 1)  # every page is archived
-    wait_until(command.interrupt_and_poll)
+    wait_until(command.interrupt_and_poll, WAIT_LIMIT_S / 2)  # well before the page times out
     result = command.wait()
     stats = result.stats["daily"]
     assert result.status == 130
