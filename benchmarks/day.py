@@ -46,7 +46,7 @@ RECHECKS = 4
 WATCHES = 20
 TICKS_AN_HOUR = 12  # alerts are checked every five minutes
 JOB_RUNS_A_DAY = {"heat": 144, "health": 24, "digest": 17, "newcomers": 1, "retention": 1, "compaction": 1}
-SINGLE_STORIES = 6
+SINGLE_STORIES = 14  # the embedded index merges segments after every seventh
 ISO_TIME = re.compile(rb"\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-][\d:]+)?")
 CHANGES = ("edit", "notice", "edit", "removal")  # in turn
 RECHECKS_PER_CHANGE = 40
@@ -293,14 +293,14 @@ def main() -> None:
         day.crawl_single_story(scheduler, first)
         empty_s = mean(day.crawl_single_story(scheduler, record) for record in records)
     with _start_day(options.index, options) as (day, scheduler):
-        weekly_s = day.crawl_single_story(scheduler, first)  # builds the window file
+        first_s = day.crawl_single_story(scheduler, first)  # builds the window file, and counts common words
         filled_s = mean(day.crawl_single_story(scheduler, record) for record in records)
         results.record(
-            f"a crawl of one story: {filled_s:.2f} CPU s, {empty_s:.2f} on an empty index, {weekly_s:.0f} once a week",
+            f"a crawl of one story: {filled_s:.2f} CPU s, {empty_s:.2f} on an empty index, the first {first_s:.0f}",
             **{f"{prefix}story_growth": filled_s / empty_s},
         )
         if options.crawls:
-            costs = {**_measure_day(day, scheduler, options), "window": weekly_s / 7}
+            costs = {**_measure_day(day, scheduler, options), "first crawl": first_s}
             minimal_s = costs.pop("minimal spider")
             parts = ", ".join(f"{name} {cpu_s:.0f}" for name, cpu_s in costs.items())
             results.record(f"a day: {sum(costs.values()):.0f} CPU s ({parts})")
