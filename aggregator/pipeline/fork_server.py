@@ -28,7 +28,7 @@ from aggregator.people.gazetteer.loading import file_signature
 from aggregator.people.tagger import tagger
 from aggregator.pipeline.reuse import code_signature
 from aggregator.pipeline.workers.pool import fork_workers
-from aggregator.pipeline.workers.warm_up import warm_up
+from aggregator.pipeline.workers.warm_up import warm_up, warm_up_rare_cases
 
 PRELOADED = (  # what a job would spend most time importing; none of them installs Twisted's reactor
     "aggregator.cli.crawling.crawl",
@@ -36,6 +36,7 @@ PRELOADED = (  # what a job would spend most time importing; none of them instal
     "aggregator.fetch.addon",
     "aggregator.fetch.robots",
     "aggregator.fetch.transfer.handler",
+    "aggregator.pipeline.processor",
     "aggregator.pipeline.read_stages",
     "aggregator.spiders.base",
     "aggregator.stage",
@@ -59,8 +60,12 @@ def _load(people_file: Path) -> None:
     for module in (*PRELOADED, *sys.argv[2:]):
         import_module(module)
     story = warm_up()
+    warm_up_rare_cases(story)
     with suppress(AggregatorError):  # each crawl reports an invalid people file
         tagger(people_file).tag_story(story)
+    # A cycle that the collector never sees. Without it, each job spends 0.15 s on freeing these modules as it exits.
+    namespaces: list[object] = [dict(getattr(module, "__dict__", {})) for module in list(sys.modules.values())]
+    namespaces.append(namespaces)
 
 
 def _serve(people_file: Path) -> tuple[socket.socket, int]:

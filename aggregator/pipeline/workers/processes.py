@@ -108,9 +108,10 @@ class ProcessPool:
 
     def _start_threads(self) -> None:
         # Creating a lock starts the resource tracker of multiprocessing. If the first worker started it instead, that
-        # would unblock SIGINT again in `_supervise`.
-        with suppress(ImportError, OSError):  # some sandboxes have no semaphores
-            self._context.Lock()
+        # would unblock SIGINT again in `_supervise`. Spare workers need no tracker, which is a new interpreter.
+        if not _spare_workers:
+            with suppress(ImportError, OSError):  # some sandboxes have no semaphores
+                self._context.Lock()
         for thread in self._threads:
             thread.start()
         self._is_started = True

@@ -1,17 +1,23 @@
 """Loads the tables and patterns that extraction would otherwise load for its first page."""
 
+from dataclasses import replace
 from datetime import UTC, datetime
+from functools import cache
 
 from aggregator.attribution import Attributor, load
 from aggregator.claims.stage import label_story
 from aggregator.clusters.profile import profile
 from aggregator.happenings import labels
-from aggregator.model import Page, Story, to_json
+from aggregator.happenings.classifier import load_classifier
+from aggregator.model import Mention, Page, Story, to_json
 from aggregator.query.analysis import stems
+from aggregator.query.states import derived_keywords
 from aggregator.reading import Reading
 from aggregator.reading.dates.dates import extract_dates
 from aggregator.reading.extract import extract
 from aggregator.reading.kind.kinds import classify_page
+from aggregator.text.date_parsing import parse_date
+from aggregator.text.wordlists import load_dictionary
 
 SAMPLE_PAGE = b"""<!DOCTYPE html><html lang="en"><head><title>Ida Umberquill sings again</title>
 <meta name="author" content="Zelda Quarrymoor"><meta name="robots" content="index"></head><body><article>
@@ -21,8 +27,10 @@ SAMPLE_PAGE = b"""<!DOCTYPE html><html lang="en"><head><title>Ida Umberquill sin
 <p>She sang at the Caf\xc3\x83\xc2\xa9 Zinc.</p>
 <p>The Caf\xc3\x83\xc2\xa9 Zinc was full.</p>
 </article></body></html>"""
+SAMPLE_DATES = ("March 3, 2024 at 9:30 am ET", "3 hours ago", "03.03.2024", "Copyright 2024")
 
 
+@cache
 def warm_up() -> Story:
     """Extract and analyse a small page. This does not use READ_STAGES: a user's stage must see real pages only."""
     url = "https://news.example/2024/03/03/sings-again"
@@ -36,3 +44,14 @@ def warm_up() -> Story:
     stems(story.body)
     to_json(story)
     return story
+
+
+def warm_up_rare_cases(story: Story) -> None:
+    """Load what only some pages need. That pays off for a process from which many crawls are forked."""
+    load_dictionary()
+    load_classifier()
+    for text in SAMPLE_DATES:
+        parse_date(text, story.fetched)
+    name = Mention("ida-umberquill", "title", 0, 14, "Ida Umberquill", "full name", 1.0)
+    title = f"{name.text} is engaged after her sister's wedding"
+    derived_keywords(replace(story, title=title, mentions=(name,), happenings=("engaged", "married")))
