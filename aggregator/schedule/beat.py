@@ -11,7 +11,7 @@ from aggregator.index.base import Index
 from aggregator.schedule import queue
 from aggregator.schedule.job import Job
 from aggregator.schedule.tasks import BrokerUnavailable
-from aggregator.schedule.timing.plan import Plan
+from aggregator.schedule.timing.plan import Plan, cache_plan
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.keeper import LeaseKeeper
 from aggregator.store.lease import LeaseHeld, LeaseManager
@@ -37,7 +37,7 @@ class Beat:
         waiting_jobs: Callable[[], Collection[str]] | None = None,
     ) -> None:
         self._open_index = open_index
-        self._load_plan = load_plan
+        self._load_plan = cache_plan(load_plan)
         self._send = send
         self._poll_s = poll_s
         self._waiting_jobs = waiting_jobs

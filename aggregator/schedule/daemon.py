@@ -12,7 +12,7 @@ from aggregator.errors import AggregatorError
 from aggregator.index.base import Index
 from aggregator.schedule.job import Job
 from aggregator.schedule.runner import JobExit, JobRunner
-from aggregator.schedule.timing.plan import Plan
+from aggregator.schedule.timing.plan import Plan, cache_plan
 
 log = logging.getLogger(__name__)
 POLL_S = 5.0
@@ -28,7 +28,7 @@ class Daemon:
         self, open_index: IndexOpener, load_plan: Callable[[], Plan], runner: JobRunner, concurrency: int
     ) -> None:
         self._open_index = open_index
-        self._load_plan = load_plan
+        self._load_plan = cache_plan(load_plan)
         self._runner = runner
         self._concurrency = concurrency
         self._running: dict[str, Future[JobExit]] = {}

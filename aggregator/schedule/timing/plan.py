@@ -1,8 +1,10 @@
 """Decides which jobs are due. The answer follows from the index and the settings, so all processes agree on it."""
 
-from collections.abc import Mapping
+import time
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import lru_cache
 from operator import attrgetter
 from zoneinfo import ZoneInfo
 
@@ -21,6 +23,7 @@ from aggregator.schedule.timing.rhythm import Rhythm
 from aggregator.store import lease
 
 DEFAULT_RHYTHM = Rhythm()
+RELOAD_S = 20.0  # a scheduler sees a new site within this time
 MIN_RETAG_PAUSE = timedelta(seconds=5)
 MAX_RETAG_PAUSE = timedelta(minutes=10)
 
@@ -86,6 +89,12 @@ class Plan:
             QuietHours.parse(config.quiet_hours),
             ZoneInfo(config.timezone),
         )
+
+
+def cache_plan(load_plan: Callable[[], Plan]) -> Callable[[], Plan]:
+    """Load the plan at most every RELOAD_S, because looking for spiders is most of the work of an idle scheduler."""
+    load_in_period = lru_cache(maxsize=1)(lambda period: load_plan())
+    return lambda: load_in_period(time.monotonic() // RELOAD_S)
 
 
 def _rhythm(record: JobRecord | None) -> Rhythm:

@@ -11,7 +11,7 @@ from aggregator.query.nodes import Everything
 from aggregator.schedule import queue
 from aggregator.schedule.timing import heat
 from aggregator.schedule.timing.history import JobHistory
-from aggregator.schedule.timing.plan import Plan
+from aggregator.schedule.timing.plan import RELOAD_S, Plan, cache_plan
 from aggregator.schedule.timing.rhythm import Rhythm
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import LEASE_DURATION, LeaseManager
@@ -156,6 +156,15 @@ def test_sites_of_a_hot_cluster_go_first_if_that_is_allowed(config: Config, inde
 def test_heat_is_scheduled_only_if_it_is_used(config: Config, index: Index, clock: FakeClock, is_used: bool) -> None:
     plan = Plan(config.model_copy(update={"hot_faster": is_used, "jobs": {"heat": "10m"}}), {})
     assert ("heat" in list_due_jobs(plan, index, clock)) == is_used
+
+
+def test_a_cached_plan_is_loaded_again_after_a_while(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
+    load_plan = cache_plan(lambda: Plan(config, {}))
+    monkeypatch.setattr("time.monotonic", lambda: 0.0)
+    first = load_plan()
+    assert load_plan() is first
+    monkeypatch.setattr("time.monotonic", lambda: RELOAD_S)
+    assert load_plan() is not first
 
 
 def test_sites_are_no_longer_hot_after_three_days(index: Index, clock: FakeClock) -> None:
