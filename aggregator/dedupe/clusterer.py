@@ -42,7 +42,7 @@ from aggregator.threads.records import read_pins
 log = logging.getLogger(__name__)
 
 BATCH_SIZE = 500  # pending stories per request
-MAX_LOADED_STORIES = 50_000  # in memory, where they take 200 MB
+MAX_LOADED_STORIES = 50_000  # in memory at once
 MAX_ADDED_STORIES = 10_000  # after this many new stories, those in memory are dropped
 LEASE_POLL_S = 0.05
 CACHE_MARKER = change_log.KIND

@@ -209,4 +209,5 @@ def lookup_keys(story: ThreadStory) -> Sequence[str]:
 
 def _span(stories: Sequence[T], day: float, key: Callable[[T], float] = _day) -> tuple[int, int]:
     """The slice of the sorted stories that are within SPAN_DAYS of a day, in whole days."""
-    return bisect_left(stories, int(day) - SPAN_DAYS, key=key), bisect_left(stories, int(day) + SPAN_DAYS, key=key)
+    midnight = float(int(day))
+    return bisect_left(stories, midnight - SPAN_DAYS, key=key), bisect_left(stories, midnight + SPAN_DAYS, key=key)
