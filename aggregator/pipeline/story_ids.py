@@ -59,8 +59,8 @@ class StoryIdResolver:
         return [self._resolve_item(item, stored) for item in items]
 
     def _resolve_item(self, item: Item, stored: dict[str, Story]) -> Story | SoftError:
-        story = self._check_canonical_url(item.read, stored)
         previous = stored.get(item.record.story or "")
+        story = self._check_canonical_url(item.read, stored)
         if item.record.url != story.canonical_url:
             self._page_log_urls[story.id].add(item.record.url)
         if previous and previous.canonical_url == story.canonical_url:

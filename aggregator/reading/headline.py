@@ -17,7 +17,7 @@ from aggregator.drops import (
     SoftError,
     Video,
 )
-from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, Headline, Page, Story
+from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, Headline, Page, Precision, Story
 from aggregator.people.spelling.fold import fold
 from aggregator.reading.body.cleaning import clean_lines
 from aggregator.reading.byline.authors import parse_names
@@ -96,6 +96,7 @@ def _headline_story(reading: Reading, headline: Headline) -> Story:
     published = headline.published
     if published and published > reading.page.fetched + MAX_CLOCK_SKEW:
         published = None
+    precision: Precision = "day" if headline.is_day else "minute"
     authors = tuple(dict.fromkeys(name for line in headline.authors for name in parse_names(line)))
     body = "\n\n".join(summary if headline.kind == "post" else clean_lines(summary, title, authors))
     return replace(
@@ -111,6 +112,6 @@ def _headline_story(reading: Reading, headline: Headline) -> Story:
         published=published,
         published_source="feed" if published else None,
         published_confidence=0.8 if published else 0.0,
-        published_precision=published and ("day" if headline.is_day else "minute"),
+        published_precision=precision if published else None,
         text_hash=text_hash(title, body),
     )

@@ -220,7 +220,7 @@ def _find_better_time(chosen: DateCandidate, reading: Reading) -> tuple[DateCand
     date, fetched = chosen.moment, to_utc(reading.page.fetched)
     if chosen.line.source == "url":
         lines = (line for line in _distant_lines(reading) if line.source == "time" and not line.is_updated)
-        for other in _parse((line for line in lines if line.confidence > datelines.SIDEBAR_CONFIDENCE), reading):
+        for other in _parse(sorted(lines, key=lambda line: -line.confidence), reading):
             if other.moment.has_time and DAY_START <= other.moment.when - date.when < DAY_END:
                 return other, "a time on the day in the URL"
     listed = to_utc(reading.page.listed or date.when)
