@@ -2,7 +2,7 @@
 
 from aggregator.index import Index, Search
 from aggregator.model import Story
-from aggregator.query.nodes import Exact, Node, all_of, match_ids, wanted_values
+from aggregator.query.nodes import Exact, Node, Preferring, all_of, conditions, match_ids, wanted_values
 from aggregator.query.states import COPY
 
 MAX_COPIES = 500  # that are compared with their originals, the newest
@@ -18,6 +18,7 @@ def find_stand_ins(index: Index, query: Node) -> tuple[str, ...]:
 
     No copy brings back what was withdrawn from its original, or corrected in it.
     """
+    query = all_of(*(part.part if isinstance(part, Preferring) else part for part in conditions(query)))  # no scores
     hits = index.search(Search(all_of(query, Exact("is", COPY)), "newest", MAX_COPIES, deduplicated=False)).hits
     copies = {hit.story.duplicate_of: hit.story for hit in hits if hit.story.duplicate_of}
     if not copies:
