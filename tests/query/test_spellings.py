@@ -60,6 +60,7 @@ def test_a_phrase_of_stems_has_no_other_spellings():
         ("shell", "she'll", False),
         ("heat", "he at", False),
         ("callus", "call us", False),
+        ("atop", "a top", False),
         ("andor", "and or", False),
         ("am", "a.m", False),
         ("15m", "1.5m", False),

@@ -14,7 +14,7 @@ STORIES = (
     make_story("herbs", "Zora Quill plants herbs", "She read a book about the police in late spring.", people=(ZORA,)),
     make_story("police", "Police wave at Zora Quill", "Greta Mueller saw season three.", people=(ZORA,)),
     make_story("booked", "Zora Quill charged with theft", "She was booked at three, out of season.", people=(ZORA,)),
-    make_story("fee", "Zora Quill books a room", "It is small.", people=(ZORA,)),
+    make_story("fee", "Zora Quill books a room", "It is your size.", people=(ZORA,)),
     make_story(
         "said",
         "A quiet year",
@@ -68,3 +68,7 @@ def test_a_list_of_a_hundred_names_is_not_cut(find: Find, form: str) -> None:
     result = find(" OR ".join(map(form.format, ["Ada Thornby"] * 99 + ["Zora Quill"])))
     assert result.notes == ()
     assert "herbs" in result_ids(result)
+
+
+def test_a_contraction_finds_no_word_with_the_stem_of_its_letters(find: Find) -> None:
+    assert result_ids(find("you're", NEWEST)) == []
