@@ -56,7 +56,7 @@ def test_an_unknown_celebrity_gets_a_suggestion(run: CliRunner, populated_dir: P
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
-        (["--site", "harbourpost"], ["divorce"]),
+        (["--site", "harbourpost"], ["copy", "divorce"]),
         (["--site", "harbourpost", "--site", "quaystreet", "--since", "2026-11-20"], ["hostile", "bakery"]),
         (["--author", "ottoline fennimore"], ["divorce"]),
         (["--language", "EN", "--until", "2026-11-10"], ["divorce"]),
