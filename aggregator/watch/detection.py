@@ -16,7 +16,7 @@ from aggregator.ranking.people import headline_names, prefer_naming
 from aggregator.ranking.summary import choose_summary
 from aggregator.ranking.weight import news_weight
 from aggregator.watch.bulletin import RETRACTION, Alert, AlertHistory
-from aggregator.watch.events import AnalysedEvent, EventLoader
+from aggregator.watch.events import ALL_WATCHES, AnalysedEvent, EventLoader
 from aggregator.watch.facts import (
     Fact,
     ReaderKnowledge,
@@ -81,14 +81,15 @@ def find_alerts(
         event = events.event(cluster, stories)
         earlier_alerts = [alert for story in event.short_ids for alert in alerts_by_story.get(story, ())]
         knowledge = _knowledge_from(earlier_alerts) or _knowledge_at(events, watch.since, cluster, stories)
-        match_ids = {story.id for story in matches.get(cluster, ())}
+        muted = {story.id for story in stories if news_key(story) in events.muted.get(watch.name, ())}
+        match_ids = {story.id for story in matches.get(cluster, ())} - muted
         candidates = [story for story in stories if story.id in match_ids and is_standing(story, event.stories)]
         sent = _sent_stories(event, earlier_alerts)
         relevant = _relevant_stories(events, event, scope, sent) if len(stories) > 1 else {stories[0].id}
         sources = {id for id in relevant if id in sent or not _is_old_news(events, event.stories[id], now)}
         if knowledge:
             event = replace(event, facts=tuple(fact for fact in event.facts if fact.story in sources))
-            knowledge = replace(knowledge, stories=knowledge.stories - superseded)
+            knowledge = replace(knowledge, stories=knowledge.stories.union(map(short_id, muted)) - superseded)
             sent_urgent = _sent_stories(event, [alert for alert in earlier_alerts if alert.urgency])
             alert = _update(event, candidates, knowledge, judge, sent_urgent, now)
         else:
@@ -151,7 +152,7 @@ def _matching_stories(
 
 def _is_old_news(events: EventLoader, story: Story, now: datetime) -> bool:
     """Whether the story is muted, or was already old when its site was added. One missed during an outage is not."""
-    if events.muted and news_key(story) in events.muted:
+    if ALL_WATCHES in events.muted and news_key(story) in events.muted[ALL_WATCHES]:
         return True
     if story.first_seen - story.time <= MAX_BACKLOG_AGE or news_time(story) > story.first_seen:
         return False

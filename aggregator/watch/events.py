@@ -17,7 +17,7 @@ from aggregator.watch.facts import Fact, extract_facts, short_id
 # Of a large event, only the first published and the last seen stories are analysed. All of them would take seconds.
 MAX_FIRST_STORIES, MAX_LAST_STORIES = 20, 60
 CLUSTERS_PER_QUERY = 50
-MUTED = ("muted", "stories")  # the kind and key of the entry that lists them
+MUTED_KIND, ALL_WATCHES = "muted", "*"  # of the entries that list muted stories; the other keys are names of watches
 
 
 @dataclass(frozen=True)
@@ -56,10 +56,9 @@ class EventLoader:
         return load()
 
     @cached_property
-    def muted(self) -> frozenset[str]:
-        """The `news_key` of each story that no watch reports."""
-        entry = self.index.get_entry(*MUTED)
-        return frozenset(entry.value["keys"] if entry else ())
+    def muted(self) -> Mapping[str, frozenset[str]]:
+        """The `news_key` of each story that is no news, by the name of a watch or for ALL_WATCHES."""
+        return {entry.key: frozenset(entry.value["keys"]) for entry in self.index.list_entries(MUTED_KIND)}
 
     def prefetch(self, clusters: Collection[str]) -> None:
         """Load the stories of many clusters in few queries. One by one, each would take 3 ms."""

@@ -1,6 +1,6 @@
 """Keeps watches from reporting stories that look new only because of an upgrade."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from datetime import datetime
 
 from aggregator.config import Config
@@ -10,12 +10,12 @@ from aggregator.model import Story
 from aggregator.query.nodes import Between, Exact, Node, all_of, any_of
 from aggregator.store.entries import update_entry
 from aggregator.watch.detection import MAX_DELAY
-from aggregator.watch.events import MUTED, EventLoader
+from aggregator.watch.events import ALL_WATCHES, MUTED_KIND, EventLoader
 from aggregator.watch.facts import news_key
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.rewrites import news_time
 from aggregator.watch.scope import WatchScope
-from aggregator.watch.state import ClaimedWatch
+from aggregator.watch.state import ClaimedWatch, load_state
 from aggregator.watch.store import list_watches
 
 MAX_MUTED = 3_000  # an entry holds 64 KiB
@@ -48,10 +48,23 @@ def mute_events(index: Index, config: Config, stories: Collection[Story], now: d
         _mark_checked(index, watch.name, {cluster: events.fingerprint(cluster) for cluster in sorted(unmatched)}, now)
 
 
-def mute_stories(index: Index, stories: Collection[Story], now: datetime) -> None:
-    """Keep all watches from reporting the news that these stories have now, whichever events they move into."""
+def mute_checked_stories(index: Index, now: datetime) -> None:
+    """Mute, for each watch, the stories that it has finished with. Call this before their events may fall apart."""
+    recent = _find_events(index, Between(now - MAX_DELAY, None, "fetched"))
+    events = EventLoader(index)
+    for watch in list_watches(index):
+        fingerprints = load_state(index, watch.name).states
+        clusters = sorted(recent.intersection(fingerprints))
+        checked = (cluster for cluster in clusters if events.fingerprint(cluster) == fingerprints[cluster])
+        mute_stories(index, (story for cluster in checked for story in events.stories(cluster)), now, watch.name)
+
+
+def mute_stories(index: Index, stories: Iterable[Story], now: datetime, watch: str = ALL_WATCHES) -> None:
+    """Keep a watch from reporting the news that these stories have now, whichever events they move into."""
     if new := [news_key(story) for story in stories if news_time(story) >= now - MAX_DELAY]:
-        update_entry(index, *MUTED, lambda old: {"keys": [*(old.value["keys"] if old else ()), *new][-MAX_MUTED:]})
+        update_entry(
+            index, MUTED_KIND, watch, lambda old: {"keys": [*(old.value["keys"] if old else ()), *new][-MAX_MUTED:]}
+        )
 
 
 def _find_events(index: Index, query: Node) -> set[str]:

@@ -2,11 +2,11 @@
 
 import pytest
 
-from aggregator.watch.muting import WatchBusy, mute_events
+from aggregator.watch.muting import WatchBusy, mute_checked_stories, mute_events
 from aggregator.watch.state import ClaimedWatch, load_state
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON
-from tests.support.watches import make_outlet_story
+from tests.support.watches import make_outlet_story, store_as_event
 
 STORY = make_outlet_story("quay")
 
@@ -39,3 +39,17 @@ def test_a_busy_watch_raises_an_error_unless_the_stories_are_too_old_to_be_repor
     with pytest.raises(WatchBusy):
         mute(subscriber, NOON + 2 * DAY)
     assert mute(subscriber, NOON + 2.001 * DAY) == {}
+
+
+def test_a_checked_story_is_not_reported_when_it_leaves_its_event_but_an_unchecked_one_is(subscriber):
+    index, repeat, unchecked = subscriber.index, make_outlet_story("port"), make_outlet_story("pier")
+    subscriber.watch()
+    index.put([STORY])
+    subscriber.check(NOON)
+    store_as_event(index, STORY, repeat)
+    subscriber.check()
+    store_as_event(index, unchecked)
+    mute_checked_stories(index, NOON + DAY)
+    index.regroup({repeat.id: repeat.id})
+    subscriber.check(NOON + DAY)
+    assert subscriber.titles() == [[STORY.title], [unchecked.title]]

@@ -21,7 +21,7 @@ from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
 from aggregator.schedule.people_changes import have_people_changed, queue_people_changes
 from aggregator.schedule.work.maintenance import JobFunction
-from aggregator.watch.muting import WatchBusy, mute_events, mute_stories
+from aggregator.watch.muting import WatchBusy, mute_checked_stories, mute_events, mute_stories
 
 log = logging.getLogger(__name__)
 WAIT_S = 1.0  # for the full-text index to be rebuilt, or for the check of a watch to end
@@ -74,6 +74,8 @@ class QueueRetagger:
         page = self._next_page(queued.task)
         changed = self._find_changed([hit.story for hit in page.hits])
         if queued.entry.key == UPGRADE:
+            if queued.task.after is None:
+                mute_checked_stories(self._index, now)
             mute_events(self._index, self._config, changed, now)
             self._free_false_duplicates([hit.story for hit in page.hits if hit.story.duplicate_of], now)
         self.stats += RetagStats(len(page.hits), self._index.retag(changed) if changed else 0)
