@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from aggregator.errors import BadInput
 from aggregator.watch import WatchQueryParser, get_watch, pause_watch, update_watch
 from aggregator.watch.checks import preview
 from aggregator.watch.query_warnings import query_warnings
@@ -127,9 +128,10 @@ def test_a_weekly_watch_takes_any_number_of_people(subscriber: Subscriber) -> No
     assert stories == 1
 
 
-def test_a_watch_with_another_tools_syntax_gets_notes_and_runs(subscriber: Subscriber) -> None:
-    query = '"lantern ba*" NEAR/5 "lantern bay"'
-    assert len(WatchQueryParser.from_config(subscriber.config, NOON).parse(query).notes) == 2
+def test_another_tools_operator_is_refused_but_a_stored_watch_with_it_runs(subscriber: Subscriber) -> None:
+    query = '"lantern bay" NEAR/5 lantern'
+    with pytest.raises(BadInput, match="NEAR/5"):
+        WatchQueryParser.from_config(subscriber.config, NOON).parse(query)
     subscriber.watch(query=query)
     assert list_alerts(subscriber) == {SHOW.title}
 
