@@ -1,0 +1,18 @@
+"""Stories that a release stored with only a date keep their day after the upgrade."""
+
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+from aggregator.index import open_index
+from aggregator.query.local_days import HAS_DATE_ONLY
+
+
+def test_the_upgrade_indexes_which_stories_have_only_a_date(project: Path) -> None:
+    with closing(sqlite3.connect(project / "var/index/record.sqlite")) as db, db:
+        (story_id,) = db.execute("SELECT min(id) FROM stories").fetchone()
+        db.execute(
+            "UPDATE stories SET story = json_set(story, '$.published_precision', 'day') WHERE id = ?", [story_id]
+        )
+    with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
+        assert story_id in {story.id for story in index.scan(HAS_DATE_ONLY)}
