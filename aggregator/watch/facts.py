@@ -158,9 +158,8 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
         current = stories[entry.story]
         happenings = MAJOR_HAPPENINGS.intersection(story.happenings)
         follows_itself = story.first_seen != current.first_seen or all(other.site == story.site for other in earlier)
-        has_own_news = (entry.role == "reports" or follows_itself) and len(
-            stems(story.title) - known_words
-        ) >= MIN_NEW_WORDS
+        new_words = stems(story.title) - known_words
+        has_own_news = (entry.role == "reports" or follows_itself) and len(new_words) >= MIN_NEW_WORDS
         is_new = has_own_news or entry is reversal or not happenings <= known_happenings or _takes_back(story, earlier)
         if earlier and is_new and story.revision == current.revision and clarity(story.title) > TEASER_CLARITY:
             yield headline_fact(current, entry.name)
