@@ -15,4 +15,5 @@ def test_the_upgrade_indexes_which_stories_have_only_a_date(project: Path) -> No
             "UPDATE stories SET story = json_set(story, '$.published_precision', 'day') WHERE id = ?", [story_id]
         )
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
+        index.refresh()
         assert story_id in {story.id for story in index.scan(HAS_DATE_ONLY)}

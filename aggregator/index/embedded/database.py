@@ -66,6 +66,10 @@ INSERT INTO fulltext VALUES ('', 0);
 _FROM_SCHEMA_6 = f"""
 REPLACE INTO register (kind, key, value) VALUES ('{retag_queue.KIND}', '{retag_queue.UPGRADE}', '{{}}');
 """
+# The full-text index lacks only the keyword of the stories that have a date but no time.
+_FROM_SCHEMA_8 = f"""{_FROM_SCHEMA_6}
+INSERT INTO changes (row) SELECT row FROM stories WHERE instr(story, '"published_precision":"day"');
+"""
 _FROM_SCHEMA_4 = f"ALTER TABLE stories ADD COLUMN thread TEXT; {_THREAD_TABLES} {_FROM_SCHEMA_6}"
 _FROM_SCHEMA_3 = f"{_CLUSTERING_TABLES} DROP TABLE IF EXISTS keys; DROP TABLE IF EXISTS terms; {_FROM_SCHEMA_4}"
 # Schema of the file → SQL that brings its tables up to date, and queues all stories to be tagged again.
@@ -77,7 +81,7 @@ _UPGRADES = {
     5: _FROM_SCHEMA_4,
     6: _FROM_SCHEMA_6,
     7: _FROM_SCHEMA_6,
-    8: _FROM_SCHEMA_6,
+    8: _FROM_SCHEMA_8,
 }
 
 

@@ -36,7 +36,7 @@ from aggregator.query.forms import StoryForms, stemmer_language
 from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.states import derived_keywords
 
-SCHEMA = 11  # increase it whenever a field or the analysis changes; existing folders are then rebuilt
+SCHEMA = 10  # increase it whenever a field or the analysis changes; existing folders are then rebuilt
 FOLDER_PREFIX = f"fulltext-v{SCHEMA}-"
 OUTDATED_PREFIX = "fulltext-v9-"  # such a folder lacks only the positions of words, and is used until it is rebuilt
 WRITER_HEAP_BYTES = 48_000_000  # enough for 2,000 stories of 3 KB
