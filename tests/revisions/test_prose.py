@@ -3,10 +3,13 @@
 from dataclasses import replace
 
 import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
 
 from aggregator.model import Story
 from aggregator.revisions.marks import story_marks
 from aggregator.revisions.merge import merge_story, retag
+from aggregator.revisions.prose import changes_prose
 from tests.support.stories import make_story
 
 FIRST = "Nova Vale has bought an old ferry, and plans to live on it."
@@ -55,3 +58,11 @@ def test_retagging_removes_a_stored_false_mark() -> None:
     stored = replace(story, edits=(replace(story.edits[0], is_minor=False),))
     assert [*story_marks(stored)] == ["silent"]
     assert retag(stored, stored) == story
+
+
+@settings(derandomize=True, max_examples=50)
+@given(st.text("abcXYZ019 |:é", max_size=30), st.integers(0, 2))
+def test_a_short_label_anywhere_is_no_change_of_the_prose(label, position):
+    paragraphs = ["Zora Quill has bought an old mill by the river.", "She plans to grind her own flour there."]
+    labelled = [*paragraphs[:position], label, *paragraphs[position:]]
+    assert not changes_prose("\n\n".join(paragraphs), "\n\n".join(labelled))
