@@ -68,7 +68,6 @@ nav:
       - Crawling:
           - sites.md
           - javascript.md
-          - signals.md
           - history.md
       - Running a server:
           - serving.md
