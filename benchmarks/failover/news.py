@@ -17,7 +17,7 @@ from tests.support.publishing_sites import PublishingSite, ScheduledStory
 OUTLETS = ("tattle", "whisper", "harbourpost")
 WAVES = ("abcab", "deadc", "fgfeb", "hhgdf")  # a letter is an event of that couple; each wave has new and old couples
 STORIES_PER_EVENT = 2  # in each outlet
-EVENT_INTERVAL = timedelta(hours=7)  # so that all are less than a week old, and a watch reports them
+EVENT_INTERVAL = timedelta(hours=1)  # a watch ignores what was more than a day old when its site was added
 
 
 @dataclass(frozen=True, slots=True)
