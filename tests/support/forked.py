@@ -225,6 +225,7 @@ def _run_program(program: str, arguments: Sequence[str], folder: str, environmen
     extra_paths = filter(None, environment.get("PYTHONPATH", "").split(os.pathsep))
     sys.path[:] = [folder, *extra_paths, *(path for path in sys.path if path != str(ROOT))]
     invalidate_caches()
+    sys.modules.pop("sitecustomize", None)  # Debian has one of its own
     with suppress(ImportError):
         import_module("sitecustomize")
     if arguments[:1] and arguments[0] in WORKER_COMMANDS:
