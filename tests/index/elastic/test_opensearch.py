@@ -122,9 +122,11 @@ def test_an_index_on_opensearch_is_migrated_and_checked(opensearch: str) -> None
         index.put([make_wire_story("a", "text", at=0), make_wire_story("b", "text", at=1), make_story("c")])
         index.refresh()
 
+        to_delete = ["c"]  # only once: at the end, the migration blocks writes and would wait for itself
+
         def delete_meanwhile(progress: str) -> None:
-            if "copied" in progress:
-                index.delete(["c"])
+            if "copied" in progress and to_delete:
+                index.delete([to_delete.pop()])
 
         assert len(Migration(server, name, delete_meanwhile).run(2, 0).left) == 3
         assert len(Migration(server, name, lambda _: None).drop_old()) == 3
