@@ -20,11 +20,12 @@ from aggregator.index.base import Index
 from aggregator.model import Story
 from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.ranking.describe import Member, choose_headline, describe, heat, main_thread
+from aggregator.ranking.developments import is_denial
 from aggregator.ranking.events import RankingCriteria, WeightedEvent, rank_stories
 from aggregator.ranking.interest import weigh_by_interest
 from aggregator.ranking.people import headline_describes, keep_naming
 from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile, is_foreign, main_language, subjects_of
-from aggregator.ranking.repeats import drop_repeats, is_denial
+from aggregator.ranking.repeats import drop_repeats
 from aggregator.ranking.variety import Slot, line_up
 from aggregator.search.sites import add_publishers, load_outlets, load_site_names
 

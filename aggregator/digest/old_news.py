@@ -6,10 +6,9 @@ from dataclasses import replace
 
 from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
-from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS, is_reversal
+from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS, is_denial, is_reversal
 from aggregator.ranking.events import WeightedEvent, group_by_event
 from aggregator.ranking.headline import topic_words
-from aggregator.ranking.repeats import is_denial
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import MAX_CHARS, has_wording, stems
 

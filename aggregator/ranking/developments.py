@@ -28,7 +28,7 @@ def find_development(stories: Sequence[Member]) -> list[Member]:
     reversals = [position for position, story in enumerate(stories) if has_wording(story.title, "reversal")]
     for group in sorted(_find_groups(stories, reversals), reverse=True):
         if any(_continues(stories[position], stories[: group[0]]) for position in group):
-            standing = (position for position in reversals if position > group[0] or _is_denial(stories[position]))
+            standing = (position for position in reversals if position > group[0] or is_denial(stories[position]))
             return [stories[position] for position in sorted({*group, *standing})]
     return []
 
@@ -62,6 +62,10 @@ def reverses(later: Member | Story, earlier: Member | Story) -> bool:
     return is_opposite and (_restates(later, [earlier]) or not set(later.happenings).isdisjoint(earlier.happenings))
 
 
+def is_denial(story: Member | Story) -> bool:
+    return story.evidence is not None and story.evidence.label == "denial"
+
+
 def is_reversal(title: str) -> bool:
     return has_wording(title, "reversal") or is_negated(title)
 
@@ -87,10 +91,6 @@ def _find_groups(stories: Sequence[Member], reversals: Sequence[int]) -> Iterato
         group = tuple(position for position in reworded if _restates(stories[position], [reversal]))
         if _prevails(group, stories):
             yield group
-
-
-def _is_denial(story: Member) -> bool:
-    return story.evidence is not None and story.evidence.label == "denial"
 
 
 def _prevails(group: Sequence[int], stories: Sequence[Member]) -> bool:

@@ -12,6 +12,7 @@ from aggregator.digest.sections import display_title
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Exact, Node, all_of
 from aggregator.ranking.describe import choose_headline
+from aggregator.ranking.developments import is_denial
 from aggregator.ranking.people import headline_names, prefer_naming
 from aggregator.ranking.summary import choose_summary
 from aggregator.ranking.weight import news_weight
@@ -175,8 +176,7 @@ def _relevant_stories(events: EventLoader, event: AnalysedEvent, scope: WatchSco
     people = set(scope.people) or {person for id in relevant for person in event.stories[id].subject_ids}
     follow_ups = set()
     for story in event.stories.values():
-        is_denial = story.evidence is not None and story.evidence.label == "denial"
-        if any(person.id in people and (is_denial or person.role == "about") for person in story.people):
+        if any(person.id in people and (is_denial(story) or person.role == "about") for person in story.people):
             follow_ups.add(story.id)
     return relevant | (follow_ups & find(scope.exclusions) if follow_ups - relevant else set())
 
