@@ -223,8 +223,7 @@ def _with_removal_time(story: Story) -> Story:
 def _find_edits(story: Story) -> Iterator[Edit]:
     """Compare each pair of consecutive texts of which both are stored, unless one only lacks some pages."""
     with_other_parts = {fetch.at for previous, fetch in pairwise(story.fetches) if fetch.parts != previous.parts}
-    current = replace(as_revision(story), fetched=story.revised or story.fetched)
-    for before, after in pairwise((*story.revisions, current)):
+    for before, after in pairwise(all_revisions(story)):
         is_partial = after.fetched in with_other_parts and before.title == after.title
         if after.number == before.number + 1 and not is_partial:
             share, is_minor = measure_change((before.title, before.body), (after.title, after.body))
@@ -264,6 +263,11 @@ def _is_alternate_page(story: Story) -> bool:
         or (fetched.hostname or "").removeprefix("www.") != (canonical.hostname or "").removeprefix("www.")
         or bool(_AMP_PARAMETER.search(fetched.query))
     )
+
+
+def all_revisions(story: Story) -> tuple[Revision, ...]:
+    """The stored texts of a story, oldest first. The current one also has the time when it was first fetched."""
+    return *story.revisions, replace(as_revision(story), fetched=story.revised or story.fetched)
 
 
 def as_revision(story: Story) -> Revision:

@@ -1,12 +1,12 @@
 """Finds out when an outlet has put other news at the address of a story, as when "in hospital" becomes "dies"."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 from itertools import pairwise
 
 from aggregator.clusters.same_news import StoryText, adds_news, changes_claim
 from aggregator.model import HEADLINE, Revision, Story
-from aggregator.revisions.merge import as_revision
+from aggregator.revisions.merge import all_revisions
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,8 +19,7 @@ class Rewrite:
 
 def find_rewrite(story: Story) -> Rewrite | None:
     """The latest edit that brought news. A new headline above the same text is none, unless it is all that we have."""
-    current = replace(as_revision(story), fetched=story.revised or story.fetched)
-    for after, before in pairwise((current, *reversed(story.revisions))):
+    for after, before in pairwise(reversed(all_revisions(story))):
         if after.title == before.title:
             continue
         new, old = StoryText(after.body, after.title), StoryText(before.body, before.title)

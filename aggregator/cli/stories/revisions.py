@@ -11,6 +11,7 @@ from rich.text import Text
 
 from aggregator.cli.terminal.formatting import format_time, sanitize_fragment
 from aggregator.model import Edit, Revision, Story, to_dict
+from aggregator.revisions.merge import all_revisions
 from aggregator.revisions.worddiff import DiffSegment, Op, diff
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -66,8 +67,7 @@ def format_edit(edit: Edit) -> str:
 def _revision_pairs(story: Story) -> Iterator[tuple[Revision, Revision, Edit | None]]:
     """Consecutive revisions with the edit between them. It is None if revisions in between are no longer stored."""
     edits = {edit.number: edit for edit in story.edits}
-    current = Revision(story.revision, story.revised or story.fetched, story.title, story.body, story.text_hash)
-    for before, after in pairwise((*story.revisions, current)):
+    for before, after in pairwise(all_revisions(story)):
         yield before, after, edits.get(after.number)
 
 
