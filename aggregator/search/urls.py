@@ -3,7 +3,7 @@
 import re
 
 from aggregator.index import Index, Search
-from aggregator.query.nodes import Exact, any_of
+from aggregator.query.nodes import Exact, any_of, match_ids
 from aggregator.query.parser import ParsedQuery
 from aggregator.search.sites import find_sites
 from aggregator.text.urls import BadUrl, canonical, story_id
@@ -30,7 +30,7 @@ def parse_url_query(text: str, index: Index) -> ParsedQuery | None:
     ids = {story_id(url) for url in urls}
     ids |= {record.story for record in index.get_pages(tuple(urls)) if record and record.story}
     notes = () if any(index.get(tuple(ids))) else ("No story of this address is stored.",)
-    return ParsedQuery(any_of([Exact("id", id) for id in sorted(ids)]), notes)
+    return ParsedQuery(match_ids(sorted(ids)), notes)
 
 
 def _find_urls(text: str) -> list[str]:
