@@ -106,7 +106,7 @@ class WindowFile:
         self._db.commit()
 
     def catch_up(self, changes: Changes, week: int) -> bool:
-        """Read the changed stories again, or start anew with this week's weights. Returns whether anything changed."""
+        """Read the changed stories again, or start over with this week's weights. Returns whether anything changed."""
         state, tokens = self.state, list(changes)
         is_usable = (state.version, state.week) == (__version__, week) and state.token in changes
         if not is_usable or state.updates > MAX_UPDATES:
