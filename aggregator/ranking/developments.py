@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from aggregator.clusters.words import is_negated
 from aggregator.model import Story
-from aggregator.ranking.headline import REACTION_PENALTY, clarity, is_teaser
+from aggregator.ranking.headline import REACTION_PENALTY, clarity, find_central, is_teaser
 from aggregator.ranking.member import Member
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import has_wording, stems
@@ -40,7 +40,8 @@ def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
     stories: those of the event, in order of publication.
     """
     is_alone = all(other.outlet == story.outlet for other in stories)
-    for later in stories:
+    titles = [other.title for other in stories]
+    for position, later in enumerate(stories):
         if later.outlet != story.outlet or later.at <= story.at or is_teaser(later.title):
             continue
         is_minor = MAJOR_HAPPENINGS.isdisjoint(story.happenings) and not is_reversal(story.title)
@@ -48,7 +49,8 @@ def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
         has_new_major = later.has_own_major and not MAJOR_HAPPENINGS.intersection(later.happenings) <= known
         is_newer = later.at - story.at >= MIN_DELAY and not stems(later.title) <= stems(story.title)
         overtakes = has_new_major or (is_alone and is_minor and is_newer)
-        if reverses(later, story) or (overtakes and _continues(later, [story])):
+        is_reversed = reverses(later, story) and (is_alone or position in find_central(titles))
+        if is_reversed or (overtakes and _continues(later, [story])):
             story = later
     return story
 

@@ -50,14 +50,15 @@ def find_overtaken(titles: Sequence[str]) -> set[int]:
     updates = [_find_update(title) for title in titles]
     if "reversal" not in updates:
         return set()
-    central = [
-        update
-        for update, centrality in zip(updates, _centralities(titles), strict=True)
-        if update and centrality >= MIN_UPDATE_CENTRALITY
-    ]
+    central = [updates[position] for position in find_central(titles) if updates[position]]
     if "reversal" not in central:
         return set()
     return {position for position, update in enumerate(updates) if update != central[-1]}
+
+
+def find_central(titles: Sequence[str]) -> list[int]:
+    """The positions of the titles that are about the event's news, and not a side matter."""
+    return [position for position, value in enumerate(_centralities(titles)) if value >= MIN_UPDATE_CENTRALITY]
 
 
 @lru_cache(maxsize=CACHE_SIZE)

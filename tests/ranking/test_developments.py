@@ -81,6 +81,13 @@ def test_the_only_outlet_is_shown_with_the_story_that_overtakes_its_earlier_one(
     assert choose_headline(stories) == latest_account(stories[0], stories) == stories[is_overtaken]
 
 
+def test_a_negation_in_a_side_story_does_not_replace_the_news():
+    news = "Zora Quill wins the harbour song contest"
+    aside = "Beaten rivals head home, and say the contest wasn't what they hoped for"
+    *reports, later = make_event((0, news), (1, news), (2, news), (9, aside))
+    assert choose_headline([*reports, replace(later, site=reports[0].site)]).title == news
+
+
 def test_an_outlet_that_reverses_its_story_is_followed_among_other_outlets():
     first, other, reversal = make_event((0, MISSING), (1, MISSING), (9, "Zora Quill is not missing, says her agent"))
     assert choose_headline([first, other, replace(reversal, site=first.site)]).id == reversal.id
