@@ -32,7 +32,7 @@ from aggregator.search.sites import add_publishers, load_outlets, load_site_name
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MAX_BRIEFS = 5  # further events with only a headline
 MIN_WEIGHT = 0.6  # more than one outlet's column or story about nobody, so that a slow day gets a short digest
-MIN_BRIEF_WEIGHT = 1.5  # about two outlets, or one with real news
+MIN_BRIEF_WEIGHT = 1.75  # about two outlets, or one with real news
 MIN_RELATED_WEIGHT = 4.0  # a lighter event of the same thread mostly retells the main one
 MAX_WEIGHED = 500  # the heaviest events by the rules, whose headlines the model reads
 MAX_RELATED = 3  # links to other events of a thread

@@ -1,4 +1,4 @@
-"""Estimates from its headline whether an editor would keep a story, and whether it is big news.
+"""Estimates from its headline and opening whether an editor would keep a story, and whether it is big news.
 
 Each question has a logistic regression. `python -m benchmarks.train_interest` writes their weights.
 """
@@ -20,9 +20,11 @@ from aggregator.text.wordlists import read_list
 WEIGHTS_FILE = Path(__file__).parent / "data" / "interest.txt"
 MODEL_SHARE = 0.7  # in the geometric mean with the weight by the rules
 NEWS_VALUE = 2.0  # of an outlet whose story is certainly news; twice that if it is certainly big
-MIN_PROTECTED_OUTLETS = 3  # what they report about a household name never loses weight, however it is worded
+MIN_PROTECTED_OUTLETS = 3  # what they report about a household name keeps up to 1 for each, however it is worded
 WORD_CHARS = 6  # longer words are cut, so that their forms share a weight
+OPENING_CHARS = 250  # about a feed's summary, so that a whole text scores like one
 _TOKEN = re.compile(r"\w+|[?!:|$£]")
+_COMMON_WORD = re.compile(r"\b[a-z]{3,}")  # in lower case, so not a name
 
 
 def weigh_by_interest(event: WeightedEvent, reader: ReaderProfile) -> float:
@@ -33,7 +35,9 @@ def weigh_by_interest(event: WeightedEvent, reader: ReaderProfile) -> float:
     best_by_outlet = {site: value for value, site in values}
     weight = math.pow(sum(best_by_outlet.values()), MODEL_SHARE) * math.pow(event.weight, 1 - MODEL_SHARE)
     is_famous = any(person in reader.famous for person in subjects_of(event.stories))
-    return max(weight, event.weight) if is_famous and event.outlet_count >= MIN_PROTECTED_OUTLETS else weight
+    if is_famous and event.outlet_count >= MIN_PROTECTED_OUTLETS:
+        return max(weight, min(event.weight, event.outlet_count))
+    return weight
 
 
 def extract_features(story: Story, gazetteer: Gazetteer) -> set[str]:
@@ -45,6 +49,7 @@ def extract_features(story: Story, gazetteer: Gazetteer) -> set[str]:
     features = {"bias", f"names:{min(len(mentions), 2)}", f"rules:{story_value(story, gazetteer, ()):.2f}"}
     words = _TOKEN.findall(title.lower())
     features.update("number" if word[0].isdigit() else f"word:{word[:WORD_CHARS]}" for word in words)
+    features.update(f"opening:{word[:WORD_CHARS]}" for word in _COMMON_WORD.findall(story.body[:OPENING_CHARS]))
     features.update(f"wording:{kind}" for kind in ("teaser", "reaction", "filler") if has_wording(story.title, kind))
     for group, kinds in (("topic", story.happenings), ("news", news_happenings(story))):
         features.update(feature for kind in kinds for feature in (group, f"{group}:{kind}"))

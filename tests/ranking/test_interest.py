@@ -17,9 +17,9 @@ READER = ReaderProfile(gazetteer=GAZETTEER)
 TRAILER = "Watch Zora Quill in the new trailer for season 2"
 
 
-def weigh(title, outlets=1, reader=READER, **fields):
+def weigh(title, outlets=1, reader=READER, body="", **fields):
     """Return the new weight of an event to which the rules gave 1 for each outlet."""
-    stories = tuple(make_tagged_story(str(number), title, 0, **fields) for number in range(outlets))
+    stories = tuple(replace(make_tagged_story(str(number), title, 0, **fields), body=body) for number in range(outlets))
     return weigh_by_interest(WeightedEvent(stories, outlets), reader)
 
 
@@ -33,12 +33,18 @@ def test_what_three_outlets_report_about_a_household_name_keeps_its_weight():
     assert weigh(TRAILER, 2, reader) < 2
 
 
+def test_the_opening_tells_news_from_a_plug():
+    title = "Zora Quill and the mill"
+    news = weigh(title, body="She filed for divorce from her husband, according to court documents.")
+    assert news > weigh(title) > weigh(title, body="Watch the best episode of the series this week.")
+
+
 def test_other_languages_keep_their_weight():
     assert weigh("Zora Quill compra un molino viejo", language="es") == 1
 
 
 def test_a_name_is_no_feature():
-    hers, his = (make_tagged_story("a", f"{name} buys a mill", 0) for name in NAMES.values())
+    hers, his = (replace(make_tagged_story("a", f"{name} buys a mill", 0), body=name) for name in NAMES.values())
     assert extract_features(hers, GAZETTEER) == extract_features(his, GAZETTEER)
 
 
