@@ -9,14 +9,16 @@ Each takes about a minute of CPU. Except for `front`, the scorer comes with the 
 
 import argparse
 import os
+import re
 import shlex
 import sys
 
 from benchmarks import labelled
 from benchmarks.front_page import score_front_pages
-from benchmarks.results import NO_FLOORS
+from benchmarks.results import Results
 
 PARTS = ("newsroom", "front", "languages")
+FIGURE = re.compile(r"([a-z]\w*)(?: ([\d.]+))+")  # of precision, recall and F1, it captures the last
 
 
 def main() -> None:
@@ -24,12 +26,11 @@ def main() -> None:
     parser.add_argument("parts", nargs="*", help=f"some of {', '.join(PARTS)}; by default all")
     parts = parser.parse_args().parts or PARTS
     os.environ["AGG"] = shlex.join((sys.executable, "-m", "aggregator"))
+    results = Results()
     for part in parts:
-        if part == "front":
-            print(score_front_pages(), flush=True)
-        else:
-            print(labelled.run_scorer(labelled.locate(part, "evaluate.py")), flush=True)
-    print(NO_FLOORS)
+        output = score_front_pages() if part == "front" else labelled.run_scorer(labelled.locate(part, "evaluate.py"))
+        results.record(output, **{name: float(value) for name, value in FIGURE.findall(output.splitlines()[-1])})
+    results.check_floors("editorial")
 
 
 if __name__ == "__main__":

@@ -21,7 +21,7 @@ from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches
 from benchmarks import labelled
 from benchmarks.alerts import read_messages
-from benchmarks.results import NO_FLOORS
+from benchmarks.results import Results
 
 START, END = datetime(2020, 6, 8, tzinfo=UTC), datetime(2020, 6, 23, tzinfo=UTC)
 STEP = timedelta(hours=4)  # between two crawls, each followed by a check
@@ -72,8 +72,9 @@ def main() -> None:
     for urgency, watch, at, title in sorted(alerts):
         if urgency:
             print(urgency, watch, at[5:16], title)
-    print(dict(Counter(urgency or "daily" for urgency, *_ in alerts)))
-    print(NO_FLOORS)
+    results, counts = Results(), Counter(urgency or "daily" for urgency, *_ in alerts)
+    results.record(str(dict(counts)), deaths=counts["death"], urgent=len(alerts) - counts["daily"])
+    results.check_floors("urgent_alerts")
 
 
 if __name__ == "__main__":

@@ -94,11 +94,12 @@ class ScaleBenchmark:
     def report(self, label: str, unit: str, values: Sequence[float]) -> None:
         """Print a figure for each size. The last one and its ratio to the first are compared with the floors."""
         name = "_".join((self._backend, *label.replace(",", "").lower().split()))
-        growth = values[-1] / values[0]
-        cells = "".join(f"{value:12,.1f}" for value in values)
-        self._results.record(
-            f"  {label + ', ' + unit:34s}{cells}{growth:8.2f} x", **{name: values[-1], f"{name}_growth": growth}
-        )
+        line = f"  {label + ', ' + unit:34s}" + "".join(f"{value:12,.1f}" for value in values)
+        figures = {name: values[-1]}
+        if len(values) > 1:
+            figures[f"{name}_growth"] = growth = values[-1] / values[0]
+            line += f"{growth:8.2f} x"
+        self._results.record(line, **figures)
 
     def _report_memory(self, activity: str, workloads: Sequence[Workload]) -> None:
         own, mapped = zip(*(workload.peak_mb() for workload in workloads), strict=True)
