@@ -15,6 +15,7 @@ from aggregator.errors import BadInput, UnknownPerson
 from aggregator.people.describe import describe_tagged
 from aggregator.people.gazetteer.entry import Group
 from aggregator.ranking.people import PersonThread
+from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.search import SearchResult
 from aggregator.search.analytics.timeline import count_over_time
 from aggregator.service.context import AppContext
@@ -238,9 +239,11 @@ def _without_repeats(
     """The main events and latest stories of a person's page. A thread's headline is repeated only to show a denial."""
     titles = {thread.story.id for thread in threads}
     main = [event for event in overview if event.story.id not in titles or _is_denial(event.citation)]
-    if len(latest) <= 2 * MAX_MAIN_EVENTS:  # a short list needs no overview
-        main = []
     shown = {event.id for event in main}
+    if len(latest) <= 2 * MAX_MAIN_EVENTS:  # a short list lacks only the major news that a later story has replaced
+        listed, shown = {card.story.id for card in latest}, set()
+        major = (event for event in main if MAJOR_HAPPENINGS.intersection(event.story.happenings))
+        main = [event for event in major if event.story.id not in listed]
     unseen = (card for card in latest if card.id not in shown)
     return main, [card for card in unseen if card.story.id not in titles or _is_denial(card.evidence)]
 

@@ -142,7 +142,7 @@ def most_covered_people(context: AppContext) -> tuple[CoveredPerson, ...]:
 
 def _is_notable(event: WeightedEvent, people: Collection[str]) -> bool:
     """One outlet's anecdote is no main event, even if the year had nothing else."""
-    return event.outlet_count > 1 or is_major_news(event.lead, people)
+    return event.outlet_count > 1 or any(is_major_news(story, people) for story in event.stories)
 
 
 def _summarise(

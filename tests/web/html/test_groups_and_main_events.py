@@ -7,7 +7,7 @@ from starlette.testclient import TestClient
 
 from aggregator.config import Config
 from aggregator.index import Index
-from aggregator.model import Story
+from aggregator.model import Mention, Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Group
 from aggregator.service.context import AppContext
@@ -75,6 +75,20 @@ def test_main_events_are_the_heaviest_of_the_past_year(index: Index) -> None:
         *anecdotes,
     )
     assert [get_text(title) for title in get_page(client, "/celebrities/mara-quill").cssselect("ol.dated h3")] == main
+
+
+def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: Index) -> None:
+    titles = (
+        "Mara Quill files for divorce from Ivo Rell (and it looks set to get NASTY)",
+        "Mara Quill will amend her divorce filings to share custody with Ivo Rell",
+        "Mara Quill gets flowers from fans after her divorce filings",
+    )
+    name = Mention(MARA.id, "title", 0, len(MARA.name), MARA.name, "full name", 1.0)
+    fields = {"people": (MARA,), "mentions": (name,), "cluster": "0", "happenings": ("split",)}
+    stories = [make_story(str(n), titles[n], published=NOON - timedelta(hours=9 - n), **fields) for n in range(3)]
+    page = get_page(make_client_with(index, *stories), "/celebrities/mara-quill")
+    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == [titles[1]]
+    assert titles[2] in list_headlines(page)
 
 
 def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
