@@ -1,7 +1,10 @@
 """Finds the page of an earlier fetch in the archive."""
 
+import re
+import zlib
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from pathlib import Path
@@ -11,6 +14,10 @@ from aggregator.archive.runs import DONE, INCOMING
 from aggregator.model import Page
 
 MAX_CACHED_FILES = 256
+SCAN_BYTES = 1 << 20
+HEAD_BYTES = 8_192  # of a record; its date follows its URL
+GZIP_START = re.compile(rb"\x1f\x8b\x08")
+RECORD_DATE = re.compile(rb"WARC/.+\n(?:.+\r\n)*?WARC-Date: (\S+)\r")
 
 
 def find_pages(folder: Path, fetched: datetime) -> Iterator[Page]:
@@ -39,6 +46,18 @@ def _candidate_files(folder: Path, fetched: datetime) -> list[Path]:
 def _read_offsets(path: Path, inode: int, size_bytes: int) -> Mapping[datetime, list[int]]:
     """Where the records of a file start, by time of fetch. Inode and size keep a rewritten file out of the cache."""
     offsets = defaultdict(list)
-    for record in runs.read_records(path):
-        offsets[record.page.fetched].append(record.start)
+    for offset, compressed in _find_gzip_starts(path, size_bytes):
+        with suppress(zlib.error, ValueError):  # the same bytes also occur inside records
+            if date := RECORD_DATE.match(zlib.decompressobj(runs.GZIP_WBITS).decompress(compressed, HEAD_BYTES)):
+                offsets[datetime.fromisoformat(date[1].decode())].append(offset)
     return offsets
+
+
+def _find_gzip_starts(path: Path, size_bytes: int) -> Iterator[tuple[int, bytes]]:
+    """The offset and first bytes of all that may be a record. A whole day's pages take too long to decompress."""
+    with path.open("rb") as file:
+        for offset in range(0, size_bytes, SCAN_BYTES):
+            file.seek(offset)
+            chunk = file.read(SCAN_BYTES + HEAD_BYTES)
+            starts = (match.start() for match in GZIP_START.finditer(chunk))
+            yield from ((offset + start, chunk[start : start + HEAD_BYTES]) for start in starts if start < SCAN_BYTES)
