@@ -27,8 +27,8 @@ def find_translations(window: StoryWindow, story: WindowStory) -> list[WindowSto
     names = story.names
     shared: dict[WindowStory, int] = defaultdict(int)
     for name in nlargest(LOOKUP_NAMES, names, key=names.__getitem__):
-        for other in window.with_term(name, near=story):
-            if other.language != story.language and _is_contemporary(story, other):
+        for other in window.with_term(name, near=story, max_gap_hours=MAX_GAP_HOURS):
+            if other.language != story.language:
                 shared[other] += names[name] * other.terms[name]
     return nlargest(MAX_CANDIDATES, shared, key=lambda other: (shared[other], other.order))
 
@@ -50,10 +50,6 @@ def root_similarity(first: Mapping[str, float], second: Mapping[str, float]) -> 
     """The cosine of two root vectors, 0..1."""
     shared = first.keys() & second.keys()
     return math.fsum([first[root] * second[root] for root in shared]) if len(shared) >= MIN_SHARED_ROOTS else 0.0
-
-
-def _is_contemporary(story: WindowStory, other: WindowStory) -> bool:
-    return story.hours is None or other.hours is None or abs(story.hours - other.hours) <= MAX_GAP_HOURS
 
 
 @lru_cache(maxsize=ROOT_CACHE_SIZE)

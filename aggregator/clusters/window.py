@@ -195,9 +195,17 @@ class StoryWindow:
         """Whether it has had stories in more than one language."""
         return len(self.languages) > 1
 
-    def with_term(self, term: str, near: WindowStory | None = None) -> Sequence[WindowStory]:
-        """The stories under a term that are nearest in time to a story, or else the latest. The last one is first."""
-        return self._load([id for _, id in self._nearest(term, near)])
+    def with_term(
+        self, term: str, near: WindowStory | None = None, max_gap_hours: float = math.inf
+    ) -> Sequence[WindowStory]:
+        """The stories under a term that are nearest in time to a story, or else the latest. The last one is first.
+
+        max_gap_hours: from that story, if both times are known.
+        """
+        postings = self._nearest(term, near)
+        if near and near.hours:
+            postings = [(hours, id) for hours, id in postings if not hours or abs(hours - near.hours) <= max_gap_hours]
+        return self._load([id for _, id in postings])
 
     def sharing_terms(self, terms: Iterable[str], after: WindowStory | None = None) -> dict[WindowStory, int]:
         """The stories indexed under at least MIN_SHARED_TERMS of these terms, with the number of them.

@@ -95,3 +95,16 @@ def test_stories_are_not_similar_if_the_titles_name_different_people() -> None:
     unnamed = make_lawsuit_story("d", "Manager sues singer", stars[1], suffix="Otto Vane sings.")
     assert event_similarity(hers, both) == cosine_similarity(hers, both)
     assert event_similarity(hers, unnamed) == cosine_similarity(hers, unnamed)
+
+
+def test_a_lookup_within_some_hours_keeps_undated_stories() -> None:
+    window = StoryWindow()
+    times = {"now": NOON, "near": NOON - timedelta(hours=36), "far": NOON + timedelta(hours=37), "undated": None}
+    for id, at in times.items():
+        window.put(ClusterInput(id, Profile({"bakery": 0.5}, (), (), ()), at, NOON))
+
+    def find_near(id: str) -> set[str]:
+        return {story.id for story in window.with_term("bakery", window.stories[id], max_gap_hours=36)}
+
+    assert find_near("now") == {"now", "near", "undated"}
+    assert find_near("undated") == set(times)
