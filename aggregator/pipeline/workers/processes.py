@@ -20,6 +20,7 @@ from typing import Any
 from aggregator.parent_exit import signal_on_parent_exit
 
 MAX_TASKS_PER_WORKER = 500  # then it is replaced, because it keeps the memory that its largest pages needed
+BACKLOG_PER_SPARE_WORKER = 16  # tasks; warming up another worker costs as much as reading several pages
 
 _spare_workers: "list[_WorkerProcess]" = []
 
@@ -68,9 +69,9 @@ class ProcessPool:
         self._arguments = arguments
         self._tasks: SimpleQueue[_Task | None] = SimpleQueue()
         self._workers: dict[int, _WorkerProcess] = {}  # by the number of their thread
-        self._threads = [Thread(target=self._supervise, args=(number,), daemon=True) for number in range(count)]
+        self._count = count
+        self._threads: list[Thread] = []
         self._lock = Lock()
-        self._is_started = False
         self._is_closed = False
 
     def submit(
@@ -89,8 +90,7 @@ class ProcessPool:
             if self._is_closed:
                 task.future.set_exception(convert_error(CancelledError()))
                 return task.future
-            if not self._is_started:
-                self._start_threads()
+            self._start_threads()
             self._tasks.put(task)
         return task.future
 
@@ -102,19 +102,20 @@ class ProcessPool:
                 worker.process.kill()
             for _ in self._threads:
                 self._tasks.put(None)
-        if self._is_started:
-            for thread in self._threads:
-                thread.join()
+        for thread in self._threads:
+            thread.join()
 
     def _start_threads(self) -> None:
+        """Start the missing threads. Spare workers serve short crawls, so more of them are used only for a backlog."""
         # Creating a lock starts the resource tracker of multiprocessing. If the first worker started it instead, that
         # would unblock SIGINT again in `_supervise`. Spare workers need no tracker, which is a new interpreter.
-        if not _spare_workers:
+        if not _spare_workers and not self._threads:
             with suppress(ImportError, OSError):  # some sandboxes have no semaphores
                 self._context.Lock()
-        for thread in self._threads:
-            thread.start()
-        self._is_started = True
+        needed = 1 + self._tasks.qsize() // BACKLOG_PER_SPARE_WORKER if _spare_workers else self._count
+        for number in range(len(self._threads), min(needed, self._count)):
+            self._threads.append(Thread(target=self._supervise, args=(number,), daemon=True))
+            self._threads[-1].start()
 
     def _supervise(self, number: int) -> None:
         # The fork server inherits this thread's mask, so Ctrl-C cannot interrupt it while it imports modules.

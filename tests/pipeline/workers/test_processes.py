@@ -117,3 +117,21 @@ def test_ctrl_c_is_blocked_in_the_fork_server_and_not_in_the_caller() -> None:
     result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=WAIT_LIMIT_S)
     assert result.stdout == "True False\n"
     assert result.stderr == ""
+
+
+def test_a_second_spare_worker_is_used_only_for_a_backlog() -> None:
+    """In a new Python, because spare workers must be forked before any thread starts."""
+    code = (
+        "import multiprocessing, os, signal\n"
+        "from aggregator.pipeline.workers.processes import ProcessPool, fork_spare_workers\n"
+        "fork_spare_workers(2)\n"
+        "pool = ProcessPool(2, multiprocessing.get_context('forkserver'))\n"
+        "few = [pool.submit(os.getpid) for _ in range(10)]\n"
+        "print(len({future.result() for future in few}))\n"
+        "pool.submit(signal.pause)\n"
+        "many = [pool.submit(os.getpid) for _ in range(20)]\n"
+        "print(len([future.result() for future in many]))\n"
+        "pool.close()\n"
+    )
+    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=WAIT_LIMIT_S)
+    assert (result.stdout, result.stderr) == ("1\n20\n", "")
