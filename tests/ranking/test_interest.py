@@ -33,6 +33,11 @@ def test_what_three_outlets_report_about_a_household_name_keeps_its_weight():
     assert weigh(TRAILER, 2, reader) < 2
 
 
+def test_a_household_name_keeps_no_more_than_1_for_each_outlet():
+    stories = tuple(make_tagged_story(str(number), TRAILER, 0) for number in range(3))
+    assert weigh_by_interest(WeightedEvent(stories, 4), replace(READER, famous={"zora-quill"})) == 3
+
+
 def test_the_opening_tells_news_from_a_plug():
     title = "Zora Quill and the mill"
     news = weigh(title, body="She filed for divorce from her husband, according to court documents.")
