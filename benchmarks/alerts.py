@@ -20,7 +20,7 @@ from aggregator.watch import Pace, Watch, WatchQueryParser, add_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.scope import WatchScope
 from benchmarks import labelled
-from benchmarks.results import NO_FLOORS
+from benchmarks.results import Results
 
 QUERY = 'about:"Ariana Grande" OR about:"Taylor Swift" OR about:"Kanye West"'
 PACES: tuple[Pace, ...] = ("15m", "urgent")
@@ -123,6 +123,7 @@ def main() -> None:
     if weeks < 1:
         parser.error(f"there is no full week to replay; the stories end before {END_DAY}")
     start, queries = datetime.combine(options.first_day, MORNING, UTC), options.query or [QUERY]
+    results = Results()
     with tempfile.TemporaryDirectory() as folder:
         watches = [
             Watch(f"{pace}-{number}", query, (f"file:{folder}",), start, pace)
@@ -134,9 +135,13 @@ def main() -> None:
             regular, urgent = (read_messages(Path(folder, f"{pace}-{number}.jsonl")) for pace in PACES)
             print(query)
             print_weeks(regular, urgent, start, weeks)
+            if query == QUERY:  # the floors are for this watch
+                counts = {"regular": len(regular), "urgent": len(urgent), "immediate": sum(map(is_urgent, urgent))}
+                weekly = {name: count / weeks for name, count in counts.items()}
+                results.record(f"a week: {', '.join(f'{name} {mean:.1f}' for name, mean in weekly.items())}", **weekly)
             if options.show:
                 print_urgent(urgent)
-    print(NO_FLOORS)
+    results.check_floors("alerts")
 
 
 if __name__ == "__main__":

@@ -24,7 +24,7 @@ from benchmarks import labelled, scrapinghub
 from benchmarks.environments import add_peers_option
 from benchmarks.extractor_runs import BASELINE, OURS, PEERS, ExtractorRun, run_extractors
 from benchmarks.labelled import LabelledPage
-from benchmarks.results import NO_FLOORS, Results
+from benchmarks.results import Results
 from tests.support.sample_pages import extract_page, load_sample_pages, score_extractions
 
 SETS: Mapping[str, tuple[str, ...]] = {
@@ -238,17 +238,16 @@ def main() -> None:
     if missing_data := labelled.describe_missing("extraction"):
         print(f"skipping the labelled pages: {missing_data}")
         options.sets = []
+    set_results = results if options.every == 1 else Results()  # the floors apply to the complete sets
     for name in options.sets:
         pages = labelled.read_pages(*SETS[name])[:: options.every]
         runs = run_extractors(pages, names)
-        report_scores(results, name, pages, runs)
-        report_story_detection(results, name, pages, runs[OURS])
+        report_scores(set_results, name, pages, runs)
+        report_story_detection(set_results, name, pages, runs[OURS])
         report_dropped_kinds(pages, runs[OURS])
-        report_body_choice(results, name, pages, runs[OURS])
-        report_costs(results, name, len(pages), runs)
-    if options.every == 1 or missing_data:  # the floors apply to the complete sets
-        results.check_floors("extraction")
-    print(NO_FLOORS)
+        report_body_choice(set_results, name, pages, runs[OURS])
+        report_costs(set_results, name, len(pages), runs)
+    results.check_floors("extraction")
 
 
 if __name__ == "__main__":

@@ -31,7 +31,7 @@ from benchmarks import labelled
 from benchmarks.environments import require_package
 from benchmarks.extraction import SETS, TABLOIDS
 from benchmarks.labelled import LabelledPage
-from benchmarks.results import NO_FLOORS
+from benchmarks.results import Results
 
 MATCH_NOTHING = re.compile(r"(?!)")
 ALL = "all rules"
@@ -239,13 +239,18 @@ def main() -> None:
     groups = {name: [page for page in pages if page.set == name] for name in SETS}
     groups["tabloids"] = [page for page in groups["news"] if page.publisher in TABLOIDS]
     print(f"{'publisher left out':28s}{'body':>8s}{'author':>8s}{'day':>8s}{'story or not':>14s}")
+    results = Results()
     for name, group in groups.items():
-        cells = [
-            mean([without_specific_rules(page, measure, excluded_rules) for page in group], measure)
-            for measure in ("body", "author", "day")
-        ]
+        cells = {
+            f"{name}_{measure}": mean(
+                [without_specific_rules(page, measure, excluded_rules) for page in group], measure
+            )
+            for measure in options.only
+        }
         kind = f"{score_story_detection(pages):14.3f}" if name == "wcxb" and "body" in options.only else ""
-        print(f"{name:28s}" + "".join(f"{cell:8.3f}" if cell else f"{'':8s}" for cell in cells) + kind)
+        columns = (cells.get(f"{name}_{measure}") for measure in MEASURES)
+        line = f"{name:28s}" + "".join(f"{cell:8.3f}" if cell else f"{'':8s}" for cell in columns) + kind
+        results.record(line, **(cells if options.every == 1 else {}))  # the floors apply to the complete sets
     print(f"\n{'rule':28s}{'gain':>8s}{'helps':>8s}{'harms':>8s} publishers")
     publishers = {page.publisher for page in pages}
     for rule in (rule for rule in RULES if rule.measure in options.only):
@@ -256,7 +261,7 @@ def main() -> None:
         total_gain = mean(pages, rule.measure) - mean(pages, rule.measure, rule.name)
         helped, harmed = sum(gain > 0 for gain in gains), sum(gain < 0 for gain in gains)
         print(f"{rule.name:28s}{total_gain:+8.4f}{helped:8d}{harmed:8d}")
-    print(NO_FLOORS)
+    results.check_floors("held_out")
 
 
 if __name__ == "__main__":

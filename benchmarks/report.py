@@ -16,16 +16,16 @@ from aggregator.query.nodes import Between, Everything
 from aggregator.report import build_report
 from aggregator.text.days import Clock
 from benchmarks.corpus import Corpus, fill, time_of
-from benchmarks.results import NO_FLOORS
+from benchmarks.results import Results
 
 PEOPLE = 3
 PERIODS_DAYS = (7, 30, 365)
 
 
-def measure(folder: Path, stories: int) -> None:
-    """Print the CPU time of a report for each of the periods."""
+def measure(folder: Path, stories: int) -> Results:
+    """Print and return the CPU time of a report for each of the periods."""
     fill(f"embedded:{folder}", stories)
-    gazetteer = Corpus().gazetteer()
+    results, gazetteer = Results(), Corpus().gazetteer()
     clock = Clock(ZoneInfo("UTC"), time_of(stories))
     with closing(open_index(f"embedded:{folder}")) as index:
         people = [bucket.value for bucket in index.top_values(Everything(), "celebrity", PEOPLE)]
@@ -35,6 +35,8 @@ def measure(folder: Path, stories: int) -> None:
             elapsed_s = time.process_time() - started_s
             covered = sum(person.totals.stories for person in report.people)
             print(f"{stories:,} stories, {days} days: {elapsed_s:.2f} s of CPU for a report on {covered:,} stories")
+            results.record_cpu_time(**{f"days_{days}": elapsed_s})
+    return results
 
 
 def main() -> None:
@@ -44,8 +46,8 @@ def main() -> None:
     parser.add_argument("--index", type=Path)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:
-        measure((options.index or Path(scratch) / "index").absolute(), options.stories)
-    print(NO_FLOORS)
+        results = measure((options.index or Path(scratch) / "index").absolute(), options.stories)
+    results.check_floors("report")
 
 
 if __name__ == "__main__":

@@ -11,7 +11,6 @@ from tests.support.effort import measure_unit_s
 
 FLOORS = Path(__file__).parent / "floors.toml"
 DATA_DOCS = "docs/benchmarks.md#data"
-NO_FLOORS = "Measured 0 floors: none applies to this run, so it is a report and not a check."
 
 
 @dataclass(slots=True)
