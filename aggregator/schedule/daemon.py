@@ -43,12 +43,11 @@ class Daemon:
         with ThreadPoolExecutor(self._concurrency, "job") as pool:
             while not self._is_stopping:
                 try:
-                    self._start_due_jobs(pool)
-                    self._last_error = ""
+                    for job in self._wait_for_due_jobs():
+                        self._start(job, pool)
                 except AggregatorError as error:  # the index may come back, and a broken spider may be fixed
                     self._log_once(str(error))
-                with suppress(Empty):
-                    self._wakeups.get(timeout=POLL_S)
+                self._wait()
             self._runner.stop()
         self._collect_finished_jobs()
 
@@ -57,18 +56,28 @@ class Daemon:
         self._is_stopping = True
         self._wakeups.put(None)
 
-    def _start_due_jobs(self, pool: ThreadPoolExecutor) -> None:
-        self._collect_finished_jobs()
-        free_slots = self._concurrency - len(self._running)
-        if free_slots <= 0:
-            return
-        now = datetime.now(UTC)
+    def _wait_for_due_jobs(self) -> list[Job]:
+        """The index stays open between polls, but not for ever, because a restore may replace it."""
         with self._open_index() as index:
-            jobs = [job for job in self._load_plan().due(index, now) if self._can_start(job, now)]
-        for job in jobs[:free_slots]:
-            future = pool.submit(self._runner.run, job.name)
-            future.add_done_callback(lambda _: self._wakeups.put(None))
-            self._running[job.name] = future
+            while not self._is_stopping:
+                if free_slots := self._concurrency - len(self._running):
+                    now = datetime.now(UTC)
+                    jobs = [job for job in self._load_plan().due(index, now) if self._can_start(job, now)]
+                    self._last_error = ""
+                    if jobs:
+                        return jobs[:free_slots]
+                self._wait()
+        return []
+
+    def _start(self, job: Job, pool: ThreadPoolExecutor) -> None:
+        future = pool.submit(self._runner.run, job.name)
+        future.add_done_callback(lambda _: self._wakeups.put(None))
+        self._running[job.name] = future
+
+    def _wait(self) -> None:
+        with suppress(Empty):
+            self._wakeups.get(timeout=0 if self._is_stopping else POLL_S)
+        self._collect_finished_jobs()
 
     def _log_once(self, error: str) -> None:
         if error != self._last_error:

@@ -97,6 +97,18 @@ def test_a_failed_job_is_delayed_and_the_others_run() -> None:
     assert runner.started_jobs == ["a", "b", "c"]
 
 
+def test_the_index_stays_open_until_a_job_is_due(monkeypatch):
+    openings, polled = count(1), []
+
+    def due_at_every_third_poll(plan, index, now):
+        polled.append(index)
+        return () if len(polled) % 3 else (Job(f"job {len(polled)}", NOON),)
+
+    monkeypatch.setattr(FakePlan, "due", due_at_every_third_poll)
+    run_daemon(FakeRunner(2), open_index=lambda: nullcontext(next(openings)))
+    assert polled[:6] == [1, 1, 1, 2, 2, 2]
+
+
 def test_an_unavailable_index_is_retried() -> None:
     attempts = count()
 

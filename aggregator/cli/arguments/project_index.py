@@ -12,7 +12,7 @@ from aggregator.index import Index, open_configured_index, retag_queue
 from aggregator.index.open import without_credentials
 
 MAX_RETAGGED_AT_ONCE = 3_000  # stories
-_opened: set[str] = set()  # the scheduler opens its index every few seconds
+_opened: set[str] = set()  # the scheduler opens its index again after starting jobs
 
 
 @contextmanager

@@ -42,6 +42,9 @@ class Plan:
 
     def due(self, index: Index, now: datetime) -> tuple[Job, ...]:
         """The due jobs that are neither running nor queued: hot sites first, then the longest overdue."""
+        if all(job.due > now for job in self.jobs(index, now)):
+            return ()
+        # Read the jobs again after the leases, or one that ends in between would seem interrupted.
         busy = lease.active_leases(index, now).keys() | queue.queued_jobs(index, now)
         jobs = (job for job in self.jobs(index, now) if job.due <= now and job.name not in busy)
         return tuple(sorted(jobs, key=lambda job: (not job.is_hot, job.due, job.name)))

@@ -14,6 +14,7 @@ from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.timing.plan import RELOAD_S, Plan, cache_plan
 from aggregator.schedule.timing.rhythm import Rhythm
 from aggregator.store.holder import LeaseHolder
+from aggregator.store.lease import KIND as LEASE_KIND
 from aggregator.store.lease import LEASE_DURATION, LeaseManager
 from tests.support.clock import NOON, FakeClock
 from tests.support.newsroom import make_full_story
@@ -195,3 +196,14 @@ def test_jobs_that_ran_while_the_clock_was_ahead_are_due(config: Config, index: 
         JobHistory(index).record_end(job, next_year, 1, "", failed=False, rhythm=None)
         queue.mark_queued(index, job, next_year)
     assert list_due_jobs(plan, index, clock) == ["crawl a", "crawl b", "digest"]
+
+
+def test_leases_and_the_queue_are_read_only_if_a_job_is_due(config, index, clock, monkeypatch):
+    plan = Plan(config, {"a": "30m"})
+    record_run(index, "crawl a", clock)
+    kinds, list_entries = [], index.list_entries
+    monkeypatch.setattr(index, "list_entries", lambda kind: kinds.append(kind) or list_entries(kind))
+    assert not plan.due(index, NOON)
+    idle_kinds = set(kinds)
+    assert plan.due(index, NOON + timedelta(hours=1))
+    assert set(kinds) - idle_kinds == {LEASE_KIND, queue.KIND}
