@@ -234,19 +234,21 @@ def main() -> None:
 
     extractions = {sample.id: (sample, extract_page(sample.page)) for sample in load_sample_pages()}
     for name, share in score_extractions(extractions).items():
-        results.record(f"sample pages: {name} {share:.3f}", **{f"written_{name}": share})
+        results.record(f"sample pages: {name} {share:.3f}", **{name: share})
     if missing_data := labelled.describe_missing("extraction"):
         print(f"skipping the labelled pages: {missing_data}")
         options.sets = []
-    set_results = results if options.every == 1 else Results()  # the floors apply to the complete sets
     for name in options.sets:
         pages = labelled.read_pages(*SETS[name])[:: options.every]
         runs = run_extractors(pages, names)
-        report_scores(set_results, name, pages, runs)
-        report_story_detection(set_results, name, pages, runs[OURS])
+        report_scores(results, name, pages, runs)
+        report_story_detection(results, name, pages, runs[OURS])
         report_dropped_kinds(pages, runs[OURS])
-        report_body_choice(set_results, name, pages, runs[OURS])
-        report_costs(set_results, name, len(pages), runs)
+        report_body_choice(results, name, pages, runs[OURS])
+        report_costs(results, name, len(pages), runs)
+    if options.sets and options.every > 1:
+        print("The floors of the labelled pages need complete sets, so only the sample pages are checked.")
+        results.check_floors("written")
     results.check_floors("extraction")
 
 
