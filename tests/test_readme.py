@@ -1,6 +1,7 @@
 """The examples in the README print the output that it shows."""
 
 from dataclasses import replace
+from datetime import UTC, datetime
 
 import pytest
 
@@ -11,12 +12,17 @@ from tests.support.ports import find_free_ports
 SERVER = "http://127.0.0.1:9200/stories"
 
 
+def zone_at_noon():
+    """A time zone in which it is noon. The demo's stories have fixed ages, so the hour decides on their day."""
+    return f"Etc/GMT{datetime.now(UTC).hour - 12:+d}"  # in these names, + is west
+
+
 @pytest.fixture
 def demo(tmp_path):
     """A shell after the demo, the examples for the embedded index, and those for a server."""
     port = find_free_ports(4)
     examples = read_examples("README.md", port)
-    shell = Shell(tmp_path)
+    shell = Shell(tmp_path, TIMEZONE=zone_at_noon())
     shell.run(f"aggregator demo --port {port}")
     first = next(number for number, example in enumerate(examples) if SERVER in example.command)
     return shell, examples[:first], examples[first:]
