@@ -1,20 +1,15 @@
 """The examples in the README print the output that it shows."""
 
 from dataclasses import replace
-from datetime import UTC, datetime
 
 import pytest
 
 from tests.support.backends import temporary_server_index
 from tests.support.console_examples import Shell, read_examples
+from tests.support.noon import find_zone_at_noon
 from tests.support.ports import find_free_ports
 
 SERVER = "http://127.0.0.1:9200/stories"
-
-
-def zone_at_noon():
-    """A time zone in which it is noon. The demo's stories have fixed ages, so the hour decides on their day."""
-    return f"Etc/GMT{datetime.now(UTC).hour - 12:+d}"  # in these names, + is west
 
 
 @pytest.fixture
@@ -22,7 +17,7 @@ def demo(tmp_path):
     """A shell after the demo, the examples for the embedded index, and those for a server."""
     port = find_free_ports(4)
     examples = read_examples("README.md", port)
-    shell = Shell(tmp_path, TIMEZONE=zone_at_noon())
+    shell = Shell(tmp_path, TIMEZONE=find_zone_at_noon())  # the hour decides which stories are yesterday's
     shell.run(f"aggregator demo --port {port}")
     first = next(number for number, example in enumerate(examples) if SERVER in example.command)
     return shell, examples[:first], examples[first:]
