@@ -2,6 +2,9 @@
 
 LOG_STYLE = "text"  # Log format: `text`, or `json` for one object per line.
 ARCHIVE_DAYS = 0  # Days to keep fetched pages after they were indexed. 0 keeps them forever.
+# Whether the job `compaction` packs the archive's past days into much smaller `.warc.zst` files, without loss.
+# `aggregator init` turns it on.
+ARCHIVE_PACKING = False
 INDEX_MONTHS = 0  # Months to keep a story after it was published and last fetched. 0 keeps it forever.
 # Where to report site incidents: `mail:ada@example.org` (through `MAIL_SERVER`), or `file:DIR` to append to
 # `health.jsonl`. If empty, no notifications are sent.

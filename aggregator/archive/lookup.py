@@ -10,6 +10,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from aggregator.archive import runs
+from aggregator.archive.packed import PackedReader
 from aggregator.archive.runs import DONE, INCOMING
 from aggregator.model import Page
 
@@ -26,7 +27,7 @@ def find_pages(folder: Path, fetched: datetime) -> Iterator[Page]:
         try:
             status = path.stat()
             for offset in _read_offsets(path, status.st_ino, status.st_size).get(fetched, ()):
-                record = next(runs.read_records(path, offset), None)
+                record = next(runs.read_records(path, offset, offset + 1), None)
                 if record and record.page.fetched == fetched:
                     yield record.page
         except FileNotFoundError:  # moved or deleted by another process
@@ -35,8 +36,8 @@ def find_pages(folder: Path, fetched: datetime) -> Iterator[Page]:
 
 def _candidate_files(folder: Path, fetched: datetime) -> list[Path]:
     """The files of the runs that started before this time, on the same day or the one before. The newest is first."""
-    days = (fetched, fetched - timedelta(days=1))
-    paths = [path for part in (INCOMING, DONE) for day in days for path in (folder / part).glob(f"{day:%Y%m%d}T*.gz")]
+    patterns = [f"{day:%Y%m%d}T*.{kind}" for day in (fetched, fetched - timedelta(days=1)) for kind in ("gz", "zst")]
+    paths = [path for part in (INCOMING, DONE) for pattern in patterns for path in (folder / part).glob(pattern)]
     latest_start = f"{fetched:%Y%m%dT%H%M%SZ}"
     earlier = (path for path in paths if path.name[: len(latest_start)] <= latest_start)
     return sorted(earlier, key=lambda path: path.name, reverse=True)
@@ -46,6 +47,11 @@ def _candidate_files(folder: Path, fetched: datetime) -> list[Path]:
 def _read_offsets(path: Path, inode: int, size_bytes: int) -> Mapping[datetime, list[int]]:
     """Where the records of a file start, by time of fetch. Inode and size keep a rewritten file out of the cache."""
     offsets = defaultdict(list)
+    if runs.is_packed(path):
+        with path.open("rb") as file:
+            for row in PackedReader(file).rows:
+                offsets[row.fetched].append(row.position)
+        return offsets
     for offset, compressed in _find_gzip_starts(path, size_bytes):
         with suppress(zlib.error, ValueError):  # the same bytes also occur inside records
             if date := RECORD_DATE.match(zlib.decompressobj(runs.GZIP_WBITS).decompress(compressed, HEAD_BYTES)):

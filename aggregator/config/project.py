@@ -19,7 +19,6 @@ SHIPPED = _WHEEL_PROJECT if _WHEEL_PROJECT.is_dir() else PACKAGE_DIR.parent  # t
 SITES = ("aggregator.spiders",)  # the package of the built-in spiders
 
 _SPIDER_MODULES_LINE = re.compile(r"^SPIDER_MODULES = .*?(?=  #|$)", re.MULTILINE)
-_CONTACT_LINE = re.compile(r"^CONTACT = .*$", re.MULTILINE)
 _MAX_MODULES_ON_ONE_LINE = 3
 _SPIDERS_INIT = """'''Your own spiders, one file per site. `aggregator sites add URL` generates one.
 
@@ -110,7 +109,7 @@ def write(folder: Path, sites: Sequence[str] = SITES, *, contact: str = "") -> t
         folder.mkdir(parents=True, exist_ok=True)
         _write_files(folder, sites)
         if contact:
-            _set_contact(folder / "settings" / "crawl.py", contact)
+            _set_value(folder / "settings" / "crawl.py", "CONTACT", json.dumps(contact))
     except OSError as error:
         raise BadInput(f"{str(folder)!r} cannot be written ({error.strerror}); choose another directory") from error
     return tuple(sorted(path for path in folder.rglob("*") if path.is_file()))
@@ -120,6 +119,7 @@ def _write_files(folder: Path, sites: Sequence[str]) -> None:
     for part in PARTS:
         _copy_contents(SHIPPED / part, folder / part)
     _set_spider_modules(folder / "settings" / "crawl.py", (*sites, "spiders"))
+    _set_value(folder / "settings" / "operations.py", "ARCHIVE_PACKING", "True")
     (folder / "spiders").mkdir()
     (folder / "spiders" / "__init__.py").write_text(_SPIDERS_INIT, encoding="utf-8")
     (folder / "README.md").write_text(_README, encoding="utf-8")
@@ -137,9 +137,9 @@ def _copy_contents(source: Path, target: Path) -> None:
             _copy_contents(child, target / child.name)
 
 
-def _set_contact(settings_file: Path, contact: str) -> None:
+def _set_value(settings_file: Path, name: str, literal: str) -> None:
     source = settings_file.read_text(encoding="utf-8")
-    settings_file.write_text(_CONTACT_LINE.sub(lambda _: f"CONTACT = {json.dumps(contact)}", source), encoding="utf-8")
+    settings_file.write_text(re.sub(f"(?m)^{name} = .*$", lambda _: f"{name} = {literal}", source), encoding="utf-8")
 
 
 def _set_spider_modules(settings_file: Path, modules: Sequence[str]) -> None:

@@ -72,6 +72,7 @@ class Config(BaseModel):
     archive_dir: Path
     health_channel: str = ""
     archive_days: int = Field(default=0, ge=0, le=36_500)
+    archive_packing: bool = False
     index_months: int = Field(default=0, ge=0, le=1200)
     timezone: str = "UTC"
     digest_stories: int = Field(ge=1, le=100)

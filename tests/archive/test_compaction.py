@@ -81,7 +81,7 @@ def test_an_interrupted_compaction_loses_nothing(folder: Path, monkeypatch: pyte
     assert len(runs.list_files(folder, DONE)) == 3
 
 
-def interrupt(path: Path) -> None:
+def interrupt(path: Path, missing_ok: bool = False) -> None:
     raise KeyboardInterrupt
 
 
@@ -98,7 +98,8 @@ def test_pages_removed_during_a_compaction_stay_removed(folder: Path) -> None:
     assert "https://isle.example/0" not in list_urls(folder, DONE)
 
 
-def test_files_are_not_merged_if_one_of_them_has_disappeared(folder: Path) -> None:
-    paths = [*runs.list_files(folder, DONE)]
-    assert not compaction._concatenate([*paths[:2], folder / DONE / "gone.warc.gz"])
-    assert runs.list_files(folder, DONE) == tuple(paths)
+def test_files_are_not_merged_if_one_of_them_has_disappeared(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    paths = runs.list_files(folder, DONE)
+    monkeypatch.setattr(runs, "list_files", lambda *_: (*paths[:2], folder / DONE / "20261120T110000Z-gone.warc.gz"))
+    assert compact(folder, NOW) == (0, 0)
+    assert sorted((folder / DONE).iterdir()) == list(paths)

@@ -1,11 +1,12 @@
 """Creating a project from the shipped files."""
 
+import runpy
 import stat
 from pathlib import Path
 
 import pytest
 
-from aggregator.config import project
+from aggregator.config import Config, project
 
 
 def test_a_project_from_a_read_only_installation_is_writable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -22,3 +23,9 @@ def test_a_project_from_a_read_only_installation_is_writable(tmp_path: Path, mon
             path.chmod(0o755)
     assert tmp_path / "new" / "pipelines" / "read.py" in files
     assert all(path.stat().st_mode & stat.S_IWUSR for path in (tmp_path / "new").rglob("*"))
+
+
+def test_only_new_projects_pack_their_archive(tmp_path: Path) -> None:
+    project.write(tmp_path)
+    assert runpy.run_path(str(tmp_path / "settings" / "operations.py"))["ARCHIVE_PACKING"] is True
+    assert not Config.load().archive_packing

@@ -124,11 +124,14 @@ def test_an_earlier_real_edit_survives_an_upgrade(scenario: Scenario) -> None:
     assert list_texts(scenario.crawl(BOUGHT)) == [SOLD, BOUGHT]
 
 
-def test_the_older_page_is_found_in_a_compacted_archive(scenario: Scenario) -> None:
+@pytest.mark.parametrize("pack", [False, True])
+def test_the_older_page_is_found_in_a_compacted_archive(scenario: Scenario, pack: bool) -> None:
     scenario.crawl(SOLD)
     scenario.crawl(BOUGHT)
-    compact(scenario.archive, START + timedelta(days=5))
-    assert list_texts(scenario.crawl(SOLD)) == [SOLD, BOUGHT, SOLD]
+    compact(scenario.archive, START + timedelta(days=5), pack=pack)
+    stored = scenario.crawl(SOLD)
+    assert list_texts(stored) == [SOLD, BOUGHT, SOLD]
+    assert "unverified" not in list_kinds(stored)
 
 
 def test_without_the_older_page_its_text_is_kept_but_no_silent_edit_is_claimed(scenario: Scenario) -> None:

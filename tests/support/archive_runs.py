@@ -22,3 +22,12 @@ def write_archive(folder: Path, page_count: int) -> Path:
         for number in range(page_count):
             writer.write(make_numbered_page(number))
     return list_files(folder, DONE)[0]
+
+
+def write_past_run(folder: Path, *pages: Page) -> Path:
+    """Archive the pages in a run that started with the earliest of them, and return its file."""
+    with ArchiveWriter(folder) as writer:
+        for page in pages:
+            writer.write(page)
+    start = min(page.fetched for page in pages)
+    return writer.path.rename(writer.path.with_name(f"{start:%Y%m%dT%H%M%SZ}-{writer.path.name.partition('-')[2]}"))

@@ -53,11 +53,12 @@ def replay_archive(
     if only:
         _retag_stories(config, console)
         return
-    paths = _select_files(config.archive_dir, tuple(runs or ()), everything, quarantined)
-    if not paths:
-        print_empty_result(config, "nothing to replay")
-        return
-    progress.print_report(console, replay_files(config, paths))
+    with archive.lock_directory(config.archive_dir / DONE):
+        paths = _select_files(config.archive_dir, tuple(runs or ()), everything, quarantined)
+        if not paths:
+            print_empty_result(config, "nothing to replay")
+            return
+        progress.print_report(console, replay_files(config, paths))
 
 
 def _retag_stories(config: Config, console: Console) -> None:

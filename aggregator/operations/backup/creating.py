@@ -12,7 +12,6 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config, project
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index.base import Index
@@ -166,9 +165,8 @@ def _files_to_back_up(config: Config) -> Iterator[tuple[str, Path]]:
         part = "people" if path.parent == people_file.parent else "journal"
         yield from _walk(f"{part}/{path.name}", path)
     yield from _walk("digests", config.digest_dir)
-    for part in (INCOMING, QUARANTINE, DONE):  # the order in which a file moves, so that none is missed
-        for path in runs.unlocked_files(config.archive_dir, part):
-            yield f"archive/{part}/{path.name}", path
+    for path in runs.walk_files(config.archive_dir):
+        yield f"archive/{path.parent.name}/{path.name}", path
 
 
 def _walk(name: str, path: Path) -> Iterator[tuple[str, Path]]:

@@ -3,9 +3,11 @@
 import logging
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from pathlib import Path
 
 from aggregator.archive import runs
 from aggregator.archive.removal import remove_pages
+from aggregator.archive.rewriting import delete_leftovers
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.digest.redaction import redact_digests
@@ -20,7 +22,7 @@ from aggregator.query.visibility import including_hidden
 from aggregator.watch import redaction
 
 log = logging.getLogger(__name__)
-ARCHIVE_PARTS = (INCOMING, QUARANTINE, DONE)  # the order in which a page moves, so that none is missed
+ARCHIVE_PARTS = (INCOMING, QUARANTINE, DONE)  # in the order in which they are cleaned
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +49,7 @@ def take_down(
     dry_run: bool = False,
     progress: Callable[[str], None] = log.debug,
 ) -> TakedownResult:
-    """Record a takedown, then remove everything that it covers.
+    """Record a takedown, then remove everything that it covers. The archive comes last, because it may take hours.
 
     A running crawl cleans its own archive file when it ends. Raises IndexUnavailable or ArchiveFull; the takedown is
     then already in force, and repeating it removes the rest.
@@ -62,19 +64,26 @@ def take_down(
         redact_corrections(index, target.all_story_ids)
         remove_from_index(index, target)
         index.invalidate_caches()
-    pages = 0
-    for part in ARCHIVE_PARTS:
-        for path in runs.unlocked_files(config.archive_dir, part):
-            progress(f"{part}/{path.name}")
-            if dry_run:
-                pages += sum(map(target.covers_record, runs.read_records(path)))
-            else:
-                pages += remove_pages(path, target.covers_record)
     digests = redact_digests(config.digest_dir, target.covers_story, dry_run=dry_run)
     if not dry_run:  # the stored digests lack the corrections, and the stories that replace a hidden lead
         render_digests_again(config, index, takedown.at, [entry.key for entry in index.list_entries(corrections.KIND)])
     alerts = redaction.redact_alerts(index, target.covers_story, dry_run=dry_run)
+    pages = _clean_archive(config.archive_dir, target, dry_run, progress)
     return TakedownResult(len(target.stories), len(target.logged_urls), pages, digests, alerts, duplicates)
+
+
+def _clean_archive(folder: Path, target: TakedownTarget, dry_run: bool, progress: Callable[[str], None]) -> int:
+    pages = 0
+    with runs.lock_directory(folder / DONE):
+        if not dry_run:
+            delete_leftovers(folder)
+        for path in runs.walk_files(folder):
+            progress(f"{path.parent.name}/{path.name}")
+            if dry_run:
+                pages += sum(map(target.covers_record, runs.read_records(path, any_order=True)))
+            else:
+                pages += remove_pages(path, target.covers_record)
+    return pages
 
 
 def _count_duplicates(index: Index, target: TakedownTarget) -> int:

@@ -1,13 +1,13 @@
 """Sends archived pages through the pipeline again: after a crash or an outage, or when the stages have improved."""
 
 import asyncio
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
+from itertools import groupby, islice
 from pathlib import Path
 
 from aggregator.archive import runs
-from aggregator.archive.runs import DONE
+from aggregator.archive.runs import DONE, ArchivedPage
 from aggregator.config import Config, project
 from aggregator.model import Page
 from aggregator.operations.crawl_counts import CrawlCounts
@@ -63,18 +63,21 @@ class Replay:
 
     async def _replay_file(self, path: Path) -> Path:
         """Returns the path of the file, which may have moved."""
-        await self._replay_pages(self._read_pages(path))
-        await asyncio.to_thread(self.run.flush_removals)
+        for _, records in groupby(runs.read_records(path), lambda record: record.run):  # a packed file has many runs
+            await self._replay_pages(self._read_pages(records))
+            await asyncio.to_thread(self.run.flush_removals)
+            if self.run.error:
+                break
         if self.run.error or path.parent.name == DONE:
             return path
         return runs.move_to_done(self.run.config.archive_dir, path)
 
-    def _read_pages(self, path: Path) -> Iterator[Page]:
+    def _read_pages(self, records: Iterable[ArchivedPage]) -> Iterator[Page]:
         """If the user has put another program's file into the archive, its pages are imported as history."""
         from aggregator.pipeline.foreign_pages import SiteFinder, decode_body  # imports Scrapy
 
         finder = None
-        for page in runs.read_pages(path):
+        for page in (record.page for record in records):
             if page.site or not page.is_history:
                 yield page
                 continue

@@ -54,9 +54,9 @@ def health(index: Index, config: Config, now: datetime, open_sites: Collection[s
 
 
 def compaction(index: Index, config: Config, now: datetime) -> str:
-    """Merge the archive files of each day."""
-    before, after = compact(config.archive_dir, now)
-    return f"{before} archive files merged into {after}"
+    """Merge or pack the archive files of each day."""
+    before, after = compact(config.archive_dir, now, pack=config.archive_packing)
+    return f"{before} archive files {'packed' if config.archive_packing else 'merged'} into {after}"
 
 
 def retention(index: Index, config: Config, now: datetime) -> str:

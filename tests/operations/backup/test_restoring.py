@@ -2,12 +2,14 @@
 
 import json
 from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import DONE, QUARANTINE, list_files
+from aggregator.archive.compaction import compact
+from aggregator.archive.runs import DONE, QUARANTINE, list_files, read_pages, try_lock
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
@@ -42,6 +44,17 @@ def test_the_restored_data_equals_the_original(backup: BackupResult, index: Inde
     assert len(list_files(target_config.archive_dir, QUARANTINE)) == 1
     assert (target_config.digest_dir / "written" / "a" / "2026-11-20.json").exists()
     assert target_config.people_file.with_suffix(".jsonl").exists()
+
+
+@pytest.mark.usefixtures("data_dir")
+def test_a_packed_day_is_restored_even_if_it_was_being_replayed(config: Config, index: Index, tmp_path: Path) -> None:
+    compact(config.archive_dir, datetime.now(UTC) + timedelta(days=9), pack=True)
+    packed_file = list_files(config.archive_dir, DONE)[0]
+    with try_lock(packed_file):
+        backup = create_backup(index, config, tmp_path / "backups", NOW)
+    target_config = make_config_in(tmp_path / "other")
+    restore(backup.path, verify_backup(backup.path), target_config)
+    assert list(read_pages(target_config.archive_dir / DONE / packed_file.name)) == list(read_pages(packed_file))
 
 
 def flip_a_bit(path: Path) -> None:

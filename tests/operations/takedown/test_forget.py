@@ -3,13 +3,14 @@
 import asyncio
 from collections.abc import Iterator, Mapping
 from contextlib import closing
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 from scrapy.exceptions import DropItem
 
 from aggregator.archive import runs
+from aggregator.archive.compaction import compact
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.digest.redaction import PLACEHOLDER
@@ -91,14 +92,18 @@ def test_a_story_is_deleted_from_the_index_the_page_log_and_the_archive(config: 
     assert list_archived_urls(config) == ["https://news.example/b", "https://news.example/c"]
 
 
-def test_stored_alerts_about_the_story_are_redacted(config: Config, index: Index) -> None:
+def test_stored_alerts_about_the_story_are_redacted_before_the_archive(config: Config, index: Index) -> None:
     populate_archive(config)
     (first, *_) = [story for story in index.scan(Everything()) if story.canonical_url == URL_A]
     alert = Alert(first.id, False, first.id, "a", first.url, "news", None, "An excerpt.", 1, "", (), (), (), ())
     outgoing = OutgoingBulletin(Bulletin("harbour", 1, NOW, (alert,)), ())
     index.put_entry(ALERT_KIND, "harbour/01", to_dict(outgoing), None)
-    assert take_down(config, index, make_takedown()).alerts == 1
-    (slot,) = state.load_bulletins(index, "harbour")
+    during_scan = []
+    result = take_down(
+        config, index, make_takedown(), progress=lambda _: during_scan.append(state.load_bulletins(index, "harbour"))
+    )
+    assert result.alerts == 1
+    (slot,) = during_scan[0]
     assert slot.outgoing.bulletin.alerts[0].title == PLACEHOLDER
     assert slot.outgoing.bulletin.alerts[0].excerpt == ""
 
@@ -109,6 +114,18 @@ def test_a_dry_run_counts_the_same_and_changes_nothing(config: Config, index: In
     assert len(list_stored_stories(config)) == 2
     assert len(list_archived_urls(config)) == 6
     assert takedowns.load_takedowns(index) == ()
+
+
+def test_a_story_is_deleted_from_packed_and_temporary_files(config: Config, index: Index) -> None:
+    populate_archive(config)
+    assert compact(config.archive_dir, datetime.now(UTC) + timedelta(days=9), pack=True) == (1, 1)
+    leftover = config.archive_dir / DONE / "20261120T100000Z-aaaaaaaa.warc.joining"
+    leftover.touch()
+    assert take_down(config, index, make_takedown(), dry_run=True).pages == 4
+    assert leftover.exists()
+    assert take_down(config, index, make_takedown()).pages == 4
+    assert list_archived_urls(config, DONE) == ["https://news.example/b"]
+    assert not leftover.exists()
 
 
 def test_a_takedown_is_idempotent(config: Config, index: Index) -> None:

@@ -9,6 +9,7 @@ import pytest
 from scrapy.exceptions import DropItem
 
 from aggregator.archive import runs
+from aggregator.archive.compaction import compact
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
@@ -19,6 +20,7 @@ from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.run import Run
 from aggregator.stage import Item
 from pipelines.archive import Archive as ArchiveStage
+from tests.support.archive_runs import write_past_run
 from tests.support.archived_pages import (
     FETCHED,
     list_stored_stories,
@@ -83,6 +85,20 @@ def test_replaying_everything_again_changes_nothing(config: Config) -> None:
     counts = replay_files(config, *runs.list_files(config.archive_dir, DONE))["news"]
     assert [to_dict(story) for story in list_stored_stories(config)] == before
     assert counts.pending == 0
+
+
+def test_a_packed_day_gives_the_stories_of_its_separate_runs(config: Config, tmp_path: Path) -> None:
+    """Six missing pages are an outage in their own run, but would be removals among all the pages of the day."""
+    for minutes, count, status in ((0, 60, 200), (60, 6, 410), (120, 1, 200), (180, 2, 410)):
+        pages = (make_archived_page(f"s{n}", f"{n} at {minutes}", minutes=minutes, status=status) for n in range(count))
+        write_past_run(config.archive_dir, *pages)
+    replay_files(config, *runs.list_files(config.archive_dir, DONE))
+    assert compact(config.archive_dir, FETCHED + timedelta(days=9), pack=True) == (4, 1)
+    rebuilt = config.model_copy(update={"index": f"embedded:{tmp_path / 'rebuilt'}"})
+    replay_files(rebuilt, *runs.list_files(config.archive_dir, DONE))
+    stories = {story.id: story for story in list_stored_stories(rebuilt)}
+    assert stories == {story.id: story for story in list_stored_stories(config)}
+    assert sum(bool(story.absences) for story in stories.values()) == 2
 
 
 def test_an_index_rebuilt_from_the_archive_is_equal(config: Config, tmp_path: Path) -> None:

@@ -1,0 +1,40 @@
+"""Replaces archive files atomically, and deletes the temporary files that killed processes have left."""
+
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import BinaryIO
+
+from aggregator.archive import runs
+
+COMPACTION_SUFFIX, REMOVAL_SUFFIX = ".joining", ".part"  # of their temporary files
+
+
+@contextmanager
+def write_atomically(path: Path, suffix: str) -> Iterator[BinaryIO]:
+    """Yield a temporary file. Unless the block raises, it is then safely on the disk as *path*."""
+    temporary = path.with_name(path.name + suffix)
+    try:
+        with temporary.open("w+b") as file:
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+        temporary.replace(path)
+    except BaseException:
+        temporary.unlink(missing_ok=True)
+        raise
+    with runs.open_directory(path.parent) as directory:
+        os.fsync(directory)
+
+
+def delete_leftovers(folder: Path) -> None:
+    """Delete the archive's abandoned temporary files. They only hold copies of pages."""
+    with runs.lock_directory(folder / runs.DONE):
+        for path in (folder / runs.DONE).glob(f"*{COMPACTION_SUFFIX}"):
+            path.unlink(missing_ok=True)
+        for path in folder.glob(f"*/*.warc.*{REMOVAL_SUFFIX}"):
+            original = path.with_suffix("")
+            with runs.try_lock(original) as has_lock:
+                if has_lock or not original.exists():
+                    path.unlink(missing_ok=True)
