@@ -86,6 +86,11 @@ class CrawlCounts:
         return bool(self.discovery_failed and not self.sources) or self.has_only_failed_pages
 
     @property
+    def was_paused(self) -> bool:
+        """Whether no request was sent, because the site had asked an earlier crawl to wait."""
+        return self.is_failed and not self.fetched and {*self.discovery_failed, *self.failed} == {"left alone"}
+
+    @property
     def is_empty(self) -> bool:
         """Whether no request was made, because the site has no feed, sitemap or listing."""
         if self.sources or self.discovered or self.fetched or self.held:

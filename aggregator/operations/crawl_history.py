@@ -143,7 +143,7 @@ def record_run(index: Index, counts_by_site: Mapping[str, CrawlCounts], timings:
     """Store the counts and timings of a run. If the index is unavailable, that is only logged."""
     try:
         for site, counts in counts_by_site.items():
-            if counts != CrawlCounts() and not counts.held:
+            if counts != CrawlCounts() and not counts.held and not counts.was_paused:
                 record_crawl(index, site, counts, at)
         record_timings(index, timings)
     except IndexUnavailable as error:

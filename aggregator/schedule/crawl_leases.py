@@ -102,7 +102,14 @@ class CrawlLeases:
         summary = summarise_crawl(counts.to_dict())
         was_unreachable = counts.is_failed and set(counts.discovery_failed or counts.failed) <= OFFLINE_FAILURES
         self._history.record_end(
-            job, now, token, summary, failed=counts.is_failed, rhythm=rhythm, was_unreachable=was_unreachable
+            job,
+            now,
+            token,
+            summary,
+            failed=counts.is_failed,
+            rhythm=rhythm,
+            was_unreachable=was_unreachable,
+            was_paused=counts.was_paused,
         )
         self._awaiting_rhythm[site] = _FinishedCrawl(now, record.since if record else now, token)
 

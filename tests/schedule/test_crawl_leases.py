@@ -37,3 +37,14 @@ def test_a_crawl_without_any_response_is_recorded_as_unreachable(
     leases.finish_site("news", counts, is_complete=True)
     leases.close()
     assert JobHistory(index).all()["crawl news"].was_unreachable == was_unreachable
+
+
+def test_a_crawl_that_obeys_retry_after_is_no_further_failure(index: Index) -> None:
+    failures = []
+    for reason in ("http 503", "left alone", "left alone", "http 503"):
+        leases = CrawlLeases(index, lambda lost: None)
+        leases.start_site("news")
+        leases.finish_site("news", CrawlCounts(discovery_failed=Counter([reason])), is_complete=True)
+        leases.close()
+        failures.append(JobHistory(index).all()["crawl news"].failures)
+    assert failures == [1, 1, 1, 2]

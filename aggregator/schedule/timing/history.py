@@ -77,12 +77,16 @@ class JobHistory:
         failed: bool,
         rhythm: Rhythm | None,
         was_unreachable: bool = False,
+        was_paused: bool = False,
     ) -> None:
-        """token: that of the run's lease, which may have been renewed since its start."""
+        """token: that of the run's lease, which may have been renewed since its start.
+
+        was_paused: it obeyed a Retry-After, which is neither a further failure nor a success.
+        """
 
         def end(record: JobRecord | None) -> JobRecord:
             record = record or JobRecord(now, now, "", token, failures=1)
-            failures = record.failures if failed else 0
+            failures = record.failures - was_paused if failed else 0
             return replace(
                 record,
                 ended=now,
