@@ -97,8 +97,8 @@ def _declared_lines(declared: Iterable[FieldCandidate]) -> Iterator[DateLine]:
 
 def _url_and_feed_lines(reading: Reading) -> Iterator[DateLine]:
     yield from datelines.dates_in_url(reading.page.url, URL_CONFIDENCE)
-    if reading.page.listed:
-        yield DateLine(str(to_utc(reading.page.listed)), "feed", FEED_CONFIDENCE)
+    if listed := reading.page.listed or (reading.page.headline and reading.page.headline.published):
+        yield DateLine(str(to_utc(listed)), "feed", FEED_CONFIDENCE)
 
 
 @cached_per_page
