@@ -35,7 +35,7 @@ def correct_items(index: Index, items: T, get_query: Callable[[], Node]) -> T:
     get_query: is called only if a story has lost a tag.
     """
     stories = index.get(sorted(set(_story_ids(items))))
-    corrected = {story.id: story for story in stories if story and story.corrections}
+    corrected = {id: story for story in stories if story and story.corrections for id in (story.id, *story.other_ids)}
     if not corrected:
         return items
     dropped = {story.id for story in corrected.values() if _is_dropped(index, story, get_query)}
@@ -47,8 +47,8 @@ def _replace_leads(index: Index, edition: Edition, get_query: Callable[[], Node]
     """Each event whose lead is dropped is composed again, from its other stories of the digest's days."""
     ids = [*(event.lead.id for event in edition.events), *(brief.id for brief in (*edition.also, *edition.watched))]
     successors = {
-        lead.id: _compose_without(index, edition, lead, get_query())
-        for lead in index.get(ids)
+        id: _compose_without(index, edition, lead, get_query())
+        for id, lead in zip(ids, index.get(ids), strict=True)
         if lead and lead.corrections and _is_dropped(index, lead, get_query)
     }
 

@@ -115,8 +115,8 @@ def update_edits(index: Index, day: date, change: Callable[[DigestEdits], Digest
 
 def current_events(index: Index, ids: Iterable[str]) -> dict[str, str]:
     """The event that each story or earlier event is in now. Stories that no longer exist are left out."""
-    stories = index.get(sorted(set(ids)))
-    return {story.id: story.event_id for story in stories if story}
+    ids = sorted(set(ids))
+    return {id: story.event_id for id, story in zip(ids, index.get(ids), strict=True) if story}
 
 
 def _follow_merges(index: Index, edits: DigestEdits) -> DigestEdits:
@@ -129,12 +129,13 @@ def _follow_merges(index: Index, edits: DigestEdits) -> DigestEdits:
         return tuple(dict.fromkeys(events[id] for id in ids if id in events))
 
     pinned = follow(edits.pinned)
+    leads = zip(edits.headlines, index.get([*edits.headlines.values()]), strict=True)
     return DigestEdits(
         pinned=pinned,
         added=follow(edits.added),
         dropped=tuple(event for event in follow(edits.dropped) if event not in pinned),
         order=follow(edits.order),
-        headlines={events[id]: story for id, story in edits.headlines.items() if id in events},
+        headlines={events[id]: story.id if story else edits.headlines[id] for id, story in leads if id in events},
         notes={events[id]: note for id, note in edits.notes.items() if id in events},
         intro=edits.intro,
     )

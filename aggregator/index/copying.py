@@ -110,6 +110,7 @@ class IndexCopier:
             if stored is None
         ]
         self._target.load(new_stories)
+        stories = [replace(story, id=(stored or story).id) for story, stored in zip(stories, existing, strict=True)]
         self._target.put(stories)
         if corrected := {story.id: story for story in stories if story.corrections}:
             self._target.correct(list(corrected), lambda stored: join_corrections(stored, corrected[stored.id]))

@@ -74,8 +74,10 @@ def _without(correction_id: str, corrections: tuple[Correction, ...]) -> tuple[C
 def _edit_corrections(
     index: Index, story_id: str, edit: Callable[[tuple[Correction, ...]], tuple[Correction, ...]]
 ) -> None:
-    _edit_decisions(index, story_id, lambda decisions: replace(decisions, corrections=edit(decisions.corrections)))
-    index.correct([story_id], lambda story: edit(story.corrections))
+    ids = sorted({story_id, *(story.id for story in index.get([story_id]) if story)})  # it may have been merged
+    for id in ids:
+        _edit_decisions(index, id, lambda decisions: replace(decisions, corrections=edit(decisions.corrections)))
+    index.correct(ids, lambda story: edit(story.corrections))
 
 
 def _edit_decisions(index: Index, story_id: str, edit: Callable[[EditorDecisions], EditorDecisions]) -> None:

@@ -11,6 +11,7 @@ from aggregator.archive import runs as archive
 from aggregator.archive.runs import DONE
 from aggregator.config import Config
 from aggregator.index.base import Index
+from aggregator.index.forwarding import delete_dead_ends
 from aggregator.query.nodes import And, Between, Exact, Not, Or, any_of
 from aggregator.query.visibility import including_hidden
 
@@ -83,6 +84,8 @@ def _delete_old_stories(index: Index, months: int, now: datetime, dry_run: bool)
     while batch := list(islice(ids, BATCH)):
         deleted += index.delete(batch)
     index.refresh()  # promotes one duplicate of each deleted story to be the original
+    if deleted:
+        delete_dead_ends(index)
     return deleted
 
 

@@ -1,46 +1,80 @@
 """Decides whether a fetched story and a stored one are the same post. docs/revisions.md has the rules as a table."""
 
 import re
-from datetime import timedelta
+from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
-from aggregator.model import HEADLINE, Story
-from aggregator.revisions.merge import as_revision, is_substitute
+from aggregator.clusters.same_news import CAPTION_CHARS, StoryText, changes_claim, is_duplicate
+from aggregator.clusters.words import stems
+from aggregator.model import HEADLINE, Revision, Story
+from aggregator.ranking.developments import reverses
+from aggregator.revisions.merge import as_revision, have_same_rank, is_substitute
 from aggregator.revisions.substitutes import share_of_known_words
+from aggregator.store.change_log import id_prefix
 from aggregator.text.url_paths import identifies_page
+from aggregator.watch.rewrites import is_rewrite
 
 # Cosine similarity of the key terms. A first brief and the full story about an event have 0.6, others less than 0.08.
 SAME_SUBJECT = 0.3
 MIN_TITLE_SHARE = 0.3  # of the long words of a headline, such as a name, stay when it is rewritten
 MIN_REUSE_GAP = timedelta(hours=1)  # between the dates of two stories at one URL
+_WORD = re.compile(r"\w+")
 _POST_NUMBER = re.compile(r"(?<!\d)(?!20\d\d[01]\d(?:[0-3]\d)?(?!\d))\d{5,}")  # but no date
 
 
+def belongs_to(story: Story, stored: Story) -> bool:
+    """Whether a fetched story is a version of one that is at its URL, or has been there."""
+    if has_fetch(stored, story):
+        return True
+    if stored.canonical_url == story.canonical_url:
+        return is_same_post_at_url(stored, story)
+    return is_same_post_after_redirect(stored, story, stored.canonical_url)
+
+
+def has_fetch(stored: Story, story: Story) -> bool:
+    """Whether the same response has been stored before."""
+    return any(fetch.at == story.fetched for fetch in stored.fetches)
+
+
 def is_same_post_at_url(stored: Story, story: Story) -> bool:
-    """A URL has another post only if the date, the people and the subject have all changed."""
-    if not (stored.published and story.published) or abs(story.published - stored.published) < MIN_REUSE_GAP:
+    """Other news is another post if it has a new date, or if it would otherwise be hidden or leave no revision."""
+    if is_substitute(as_revision(story), as_revision(stored)):
         return True
-    if story.kind == "live" or story.notices or is_substitute(as_revision(story), as_revision(stored)):
-        return True
-    return bool(_subjects(stored) & _subjects(story)) or term_similarity(stored, story) >= SAME_SUBJECT
+    has_new_date = stored.published and story.published and abs(story.published - stored.published) >= MIN_REUSE_GAP
+    if not have_same_rank(stored, story):  # a feed and a page often disagree on the date and the headline
+        has_new_claim = changes_claim(_text(story), _text(stored)) or reverses(story, stored)
+        may_be_new = has_new_claim or (has_new_date and story.time > stored.first_seen)
+    elif _was_hidden(stored, story.fetched):
+        may_be_new = has_new_date or stored.title != story.title
+    else:
+        may_be_new = has_new_date and not (story.kind == "live" or story.notices or reverses(story, stored))
+    return not (may_be_new and _has_other_news(stored, story))
 
 
 def is_same_post_after_redirect(stored: Story, story: Story, requested_url: str) -> bool:
-    """A deleted post may also redirect to an older or unrelated one, and a URL such as /latest to each new one."""
-    if have_same_text(stored, story) or have_same_time(stored, story) or _post_numbers(stored) & _post_numbers(story):
-        return True
-    is_own_url = requested_url == stored.canonical_url
-    return is_own_url and story.time >= stored.time and have_similar_titles(stored.title, story.title)
+    """A deleted post may also redirect to a related one, and a URL such as /latest to each new one.
+
+    The `first_seen` of *story* is that of its URL. Two texts that were online at once are not a post and its rewrite.
+    """
+    is_in_place = requested_url == stored.canonical_url and have_same_time(stored, story)
+    has_same_number = bool(_post_numbers(stored) & _post_numbers(story))
+    has_clue = has_same_number or (is_in_place and have_similar_titles(stored.title, story.title))
+    is_successor = has_clue and story.first_seen > stored.fetched
+    return (is_successor or have_same_news(stored, story)) and is_same_post_at_url(stored, story)
+
+
+def is_renamed(stored: Story, story: Story) -> bool:
+    """Whether a post has moved to a URL that was listed later. Without a redirect, two things must be as they were."""
+    if _post_numbers(stored) != _post_numbers(story) or not have_similar_titles(stored.title, story.title):
+        return False
+    clues = bool(_post_numbers(story)), have_same_time(stored, story), have_same_news(stored, story)
+    return sum(clues) >= 2 and is_same_post_at_url(stored, story)
 
 
 def is_renamed_headline(stored: Story, story: Story) -> bool:
-    """Without its page, no redirect shows that a post has moved. So two things must be as they were."""
-    if HEADLINE not in (stored.kind, story.kind) or _post_numbers(stored) != _post_numbers(story):
-        return False
-    has_same_words = stored.title == story.title or bool(story.body and story.body == stored.body)
-    clues = bool(_post_numbers(story)), have_same_time(stored, story), has_same_words
-    return sum(clues) >= 2 and have_similar_titles(stored.title, story.title)
+    """`is_renamed`, if one of them is a headline story."""
+    return HEADLINE in (stored.kind, story.kind) and is_renamed(stored, story)
 
 
 def is_moved_duplicate(original: Story, duplicate: Story) -> bool:
@@ -48,11 +82,26 @@ def is_moved_duplicate(original: Story, duplicate: Story) -> bool:
 
     An outlet may also print the same notice at many URLs. Those are different stories.
     """
+    if _was_hidden(original, duplicate.first_seen):  # its text must not come back under another URL
+        return is_same_post_at_url(original, duplicate)
     if original.published and duplicate.published and abs(original.published - duplicate.published) > timedelta(days=1):
         return False
     is_gone = any(absence.at > original.fetched for absence in original.absences)
     is_in_two_sections = original.text_hash == duplicate.text_hash and _slug(original) == _slug(duplicate)
     return (is_gone or is_in_two_sections) and original.title.casefold() == duplicate.title.casefold()
+
+
+def have_same_news(first: Story, second: Story) -> bool:
+    """Whether both have the same text, as far as we have it. Shared names and background are not enough."""
+    if HEADLINE not in (first.kind, second.kind):
+        return are_duplicates(first, second)
+    shorter, longer = sorted((set(_WORD.findall(story.title.casefold())) for story in (first, second)), key=len)
+    is_extended_title = shorter <= longer and 2 * len(shorter) > len(longer)
+    return is_extended_title or (_have_same_summary(first, second) and have_similar_titles(first.title, second.title))
+
+
+def are_duplicates(first: Story | Revision, second: Story) -> bool:
+    return first.text_hash == second.text_hash or is_duplicate(_text(first), _text(second), 1.0)
 
 
 def have_same_text(first: Story, second: Story) -> bool:
@@ -89,8 +138,31 @@ def _slug(story: Story) -> str:
     return url.rpartition("/")[2].casefold()
 
 
-def _subjects(story: Story) -> set[str]:
-    return {*story.subject_ids, *(person.name for person in story.names if person.role == "about")}
+def _has_other_news(stored: Story, story: Story) -> bool:
+    """Without two texts of the same kind, most words of the poorer one's headline must be in the other's lead."""
+    if have_same_rank(stored, story):
+        if is_rewrite(_text(story), _text(stored), story.kind):
+            return True
+        if story.body:
+            return term_similarity(stored, story) < SAME_SUBJECT
+    poorer, richer = sorted((stored, story), key=lambda one: len(one.body))
+    names = [*(person.name for person in richer.people), *(person.name for person in richer.names)]
+    words = stems(poorer.title).difference(*map(stems, names))
+    missing = words - stems(richer.title) - StoryText(_text(richer).top).body_stems
+    return 2 * len(missing) >= len(words) > 0 and not _have_same_summary(stored, story)
+
+
+def _have_same_summary(first: Story, second: Story) -> bool:
+    summary, text = sorted((first.body, second.body), key=len)
+    return bool(summary) and summary in text[: len(summary) + CAPTION_CHARS]
+
+
+def _was_hidden(story: Story, at: datetime) -> bool:
+    return any(correction.kind == "hide" and correction.id < id_prefix(at) for correction in story.corrections)
+
+
+def _text(story: Story | Revision) -> StoryText:
+    return StoryText(story.body, story.title)
 
 
 def _post_numbers(story: Story) -> set[str]:

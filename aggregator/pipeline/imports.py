@@ -22,6 +22,7 @@ from aggregator.index import Index
 from aggregator.index.takedowns import TakedownCache, load_takedowns, normalise_url
 from aggregator.model import Story
 from aggregator.people.spelling.language import detect_language
+from aggregator.pipeline.import_records import ImportedRecord, read_exported_state, store_records
 from aggregator.pipeline.import_values import is_missing, parse_authors, parse_language
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.specs import load_spiders
@@ -71,7 +72,7 @@ FIELD_NAMES: Mapping[str, tuple[str, ...]] = {  # our field → its names in oth
     "authors": ("authors", "author", "byline", "published_by", "autores", "autor"),
     "site": ("site", "source", "outlet", "publisher", "domain", "medio"),
     "image": ("image", "image_url", "urltoimage", "thumbnail", "picture", "imagen"),
-    "extra_text": ("extra_text",),
+    **{name: (name,) for name in ("extra_text", "id", "fetched", "removed")},
     **{name: (name, *field.aliases, *_SPANISH_NAMES.get(name, ())) for name, field in PLAIN_FIELDS.items()},
 }
 REQUIRED_FIELDS = ("url", "title")
@@ -144,24 +145,25 @@ def import_files(index: Index, config: Config, files: Iterable[Path], site: str 
 
 def _import_file(index: Index, file: Path, analyse: _Analyse, site: str) -> Iterator[ImportProgress]:
     notes: list[str] = []
-    counts: Counter[str] = Counter()  # records by URL
+    created: set[str] = set()
+    counts: Counter[tuple[str, str]] = Counter()  # records by the id and the URL of their story
     with readable_file(file) as path:
         results = _read_stories(path, analyse, site, notes.append)
         while batch := tuple(islice(results, BATCH_SIZE)):
             yield from (ImportProgress(note=note) for note in notes)
             notes.clear()
-            stories = [result for result in batch if isinstance(result, Story)]
+            records = [result for result in batch if not isinstance(result, str)]
             known_count = len(counts)
-            counts.update(story.canonical_url for story in index.put(stories))
+            counts.update((story.id, story.canonical_url) for story in store_records(index, records, created))
             yield ImportProgress(len(counts) - known_count)
             yield from (ImportProgress(error=f"{file}: {result}") for result in batch if isinstance(result, str))
-    if repeated := [url for url, count in counts.items() if count > 1]:
-        examples = ", ".join(url[:200] for url in repeated[:MAX_EXAMPLES])
-        merged = f"{sum(counts[url] for url in repeated)} records became {len(repeated)}"
+    if repeated := [key for key, count in counts.items() if count > 1]:
+        examples = ", ".join(url[:200] for _, url in repeated[:MAX_EXAMPLES])
+        merged = f"{sum(counts[key] for key in repeated)} records became {len(repeated)}"
         yield ImportProgress(note=f"{file}: records with the same url are one story, so {merged}: {examples}")
 
 
-def _read_stories(path: Path, analyse: _Analyse, site: str, report: _Report) -> Iterator[Story | str]:
+def _read_stories(path: Path, analyse: _Analyse, site: str, report: _Report) -> Iterator[ImportedRecord | str]:
     """For each record, its story or an error message."""
     now = datetime.now(UTC)
     read, unit = (_read_rows, "line") if _is_table(path) else (_read_json, "record")
@@ -171,7 +173,7 @@ def _read_stories(path: Path, analyse: _Analyse, site: str, report: _Report) -> 
             yield f"{unit} {number}: {fields}"
             continue
         try:
-            yield analyse(parse_story(fields, site, now, is_day_first=is_day_first))
+            yield analyse(parse_story(fields, site, now, is_day_first=is_day_first)), read_exported_state(fields)
         except (BadInput, BadUrl, Drop) as error:
             yield f"{unit} {number}: {error}"
 

@@ -4,8 +4,10 @@ import zlib
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal, Self
 
-from aggregator.model import Page, PageRecord, Story
+from aggregator.model import HEADLINE, Page, PageRecord, Story
 from aggregator.text.urls import canonical
+
+FEED_HEADER = "x-aggregator-feed"
 
 
 @dataclass(slots=True)
@@ -53,6 +55,12 @@ class Item:
             dead=None,
         )
         return cls(page, updated)
+
+    @property
+    def source(self) -> str:
+        """See `Fetch`. A page that was built from the full text in a feed names that feed in a header."""
+        headline = self.page.headline
+        return headline.source if headline and (self.read.kind == HEADLINE or FEED_HEADER in self.page.headers) else ""
 
     @property
     def read(self) -> Story:

@@ -18,7 +18,7 @@ from aggregator.query.visibility import including_hidden
 MIN_AGE = timedelta(days=1)  # of the stored story; a younger one is found by deduplication
 STORIES_PER_SEARCH = 20
 HITS_PER_STORY = 5
-MAX_TITLE_WORDS = 12  # in the query
+MAX_TITLE_WORDS = 8  # in the query
 
 
 def find_republished(index: Index, stories: Sequence[Story]) -> dict[str, str]:
@@ -42,10 +42,10 @@ def find_earlier_versions(index: Index, stories: Sequence[Story]) -> Iterator[tu
 
 def _version_query(story: Story) -> Node:
     published = story.published or story.fetched
-    same_time = Between(published, published + timedelta(seconds=1))
+    clues: list[Node] = [Between(published, published + timedelta(seconds=1)), _title_query(story.title)]
     if story.kind == HEADLINE and story.body:
-        return any_of([same_time, Phrase(" ".join(story.body.split()[:MAX_TITLE_WORDS]))])
-    return any_of([same_time, _title_query(story.title)])
+        clues.append(Phrase(" ".join(story.body.split()[:MAX_TITLE_WORDS])))
+    return any_of(clues)
 
 
 def _search_own_site(

@@ -17,7 +17,7 @@ from aggregator.fetch.content_signals import SEARCH, ContentSignal
 from aggregator.fetch.host_pauses import restore_pauses, save_pauses
 from aggregator.index import Index, open_configured_index
 from aggregator.index.timing import with_timing
-from aggregator.model import Fetch, Page, PageRecord, Story
+from aggregator.model import Absence, Fetch, Page, PageRecord, Story
 from aggregator.operations import crawl_history
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.crawl_history import TimingRecorder
@@ -26,6 +26,7 @@ from aggregator.operations.takedown.gate import TakedownGate
 from aggregator.pipeline import run_name
 from aggregator.pipeline.batch import Batch
 from aggregator.pipeline.edit_check import EditChecker
+from aggregator.pipeline.identity import has_fetch
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.outcomes import classify_outcome, count_dropped, count_indexed
 from aggregator.pipeline.recheck import after_success
@@ -38,6 +39,7 @@ from aggregator.schedule.crawl_leases import CrawlLeases
 from aggregator.search.common_words import update_common_words
 from aggregator.search.sites import name_from_docstring, store_site_names
 from aggregator.store.lease import LeaseHeld, LeaseLost
+from aggregator.text.urls import canonical
 
 if TYPE_CHECKING:
     from scrapy.crawler import Crawler
@@ -141,14 +143,14 @@ class Run:
         _current = None
         self.is_interrupted |= any(holder is not self for holder in self._holders)
         self.pool.close()
+        is_done = False
         if not self.error:
-            self.flush_removals()
             self._save_signals()
-            self._wait_for_clustering()
+            is_done = self.finish_crawl() and not self._unfinished
             if not self.is_interrupted:
                 update_common_words(self.index, datetime.now(UTC))
         if self._archive:
-            self._archive.close(is_done=self.error is None and not self._unfinished)
+            self._archive.close(is_done=is_done)
         if self._quarantine:
             self._quarantine.close(is_done=False)
         files = [archive.path for archive in (self._archive, self._quarantine) if archive]
@@ -251,19 +253,29 @@ class Run:
             story = replace(story, is_history=True)
         elif self._archive and item.page.status == 200:
             self.signals.record_page(item.page)
-        if story.canonical_url == item.record.url:  # a replay may see the removal before the story
+        if story.canonical_url == item.record.url and not item.record.story:  # a replay may see its removal first
             story = replace(story, absences=item.record.absences)
         checked = await self._edits.check(replace(item, story=story))
-        if item.page.parts > 1 and all(fetch.at != story.fetched for fetch in checked.fetches):
-            fetch = Fetch(story.fetched, story.text_hash, story.notices, parts=item.page.parts)
+        if not has_fetch(checked, story):
+            fetch = Fetch(story.fetched, story.text_hash, story.notices, parts=item.page.parts, source=item.source)
             checked = replace(checked, fetches=(*checked.fetches, fetch))
         stored = await self._writer.write_story(replace(item, story=checked))
         outcome = classify_outcome(story, stored)
-        await self._finish_page(item, replace(item.record, story=stored.id, published=stored.published), outcome)
+        await self._finish_page(item, await self._link_record(item, stored), outcome)
         item.state.outcome = "indexed"
         count_indexed(self.site_counts[item.page.site], item.page, story, outcome)
         log.info("indexed %s people=%d %s", outcome, len(stored.people), stored.url)
         return stored
+
+    async def _link_record(self, item: Item, stored: Story) -> PageRecord:
+        """The URL of a post that redirects to another post keeps its own story, which is missing there."""
+        record = item.record
+        if record.story not in (None, stored.id) and record.url not in (canonical(item.page.url), stored.canonical_url):
+            previous = await self._get_story(record.story or "")
+            if previous and previous.canonical_url == record.url:
+                self._removals.add_absence(record, Absence(item.page.fetched, "redirected"))
+                return replace(record, etag=None, last_modified=None)
+        return replace(record, story=stored.id, published=stored.published)
 
     async def drop_item(self, item: Item, drop: Drop) -> None:
         """Record and count a page that is not indexed."""
@@ -294,7 +306,7 @@ class Run:
     def flush_removals(self) -> None:
         """Mark the stories that went missing since the last call, unless it looks like an outage.
 
-        This is done once for each archive file, so that a replay has the same result. Stops the run on failure.
+        This is done once for each crawl, so that a replay has the same result. Stops the run on failure.
         """
         try:
             ignored = self._removals.flush(self.index)
@@ -335,14 +347,17 @@ class Run:
             self._quarantine = self._quarantine or ArchiveWriter(self.config.archive_dir, QUARANTINE)
         self._quarantine.write(page, error)
 
-    def _wait_for_clustering(self) -> None:
-        """A failure is only logged, because the next run clusters the stories."""
+    def finish_crawl(self) -> bool:
+        """Mark, group and merge the stories since the last call. Returns False if the next run has to do that."""
+        self.flush_removals()
         try:
             for site, count in self._writer.finish().items():
                 self.site_counts[site].moved += count
             self._leases.update_rhythms()
         except AggregatorError as error:
             log.warning("the stories are stored but not yet grouped into events: %s", error)
+            return False
+        return self.error is None
 
     def _save_signals(self) -> None:
         try:

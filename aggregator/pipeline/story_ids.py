@@ -15,13 +15,15 @@ from aggregator.drops import SoftError
 from aggregator.index import Index
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, Headline, PageRecord, Story
 from aggregator.pipeline import identity
+from aggregator.pipeline.false_merges import split_false_merge
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.republished import find_earlier_versions, find_republished
+from aggregator.pipeline.stored_posts import StoredPosts, merge_stories, possible_ids
 from aggregator.query.nodes import Between, Exact, all_of
 from aggregator.query.states import COPY
 from aggregator.query.visibility import including_hidden
-from aggregator.revisions.merge import combine_stories
 from aggregator.text.urls import canonical, story_id
+from aggregator.watch.muting import mute_stories
 
 log = logging.getLogger(__name__)
 DAY = timedelta(days=1)
@@ -32,59 +34,78 @@ UNRELATED = 0.1
 
 
 class StoryIdResolver:
-    """Assigns story ids during one run, and merges the stories that have moved at its end."""
+    """Assigns story ids during one crawl, and merges the stories that have moved. Methods raise IndexUnavailable."""
 
     def __init__(self, index: Index) -> None:
         self._index = index
-        self._moved: dict[str, str] = {}  # the id computed from the new URL → the id that the story is stored under
+        self._redirected: list[tuple[str, str]] = []  # the ids of two stories that a redirect shows to be one post
+        self._moves: dict[frozenset[str], Story] = {}  # by the old and the new URL
         self._recent: dict[str, Story] = {}  # by id: stories whose canonical URL is not the URL of their page
         self._recheck_urls: list[str] = []  # may redirect to a new story by now, so they are fetched once more
         self._discovered: dict[str, datetime] = {}  # by the id of each new story, when its URL was first seen
         self._sites: set[str] = set()
-        self._first_fetch: datetime | None = None
-        self._page_log_urls: dict[str, set[str]] = defaultdict(set)  # by story id
+        self._fetch_times: list[datetime] = []  # the first and the last
+        self._page_log_urls: dict[str, set[str]] = defaultdict(set)  # by canonical URL
 
     def resolve(self, items: Sequence[Item]) -> list[Story | SoftError]:
         """For each item, its story with the id to store it under, or the reason not to store it."""
         self._sites.update(item.page.site for item in items)
-        earliest = min(item.page.fetched for item in items)
-        self._first_fetch = min(self._first_fetch or earliest, earliest)
-        ids = {related_id for item in items for related_id in _ids_to_compare(item)}
-        stored = {story.id: story for story in self._index.get([*ids]) if story} if ids else {}
-        new_items = [item for item in items if not item.record.story]
-        self._moved.update(find_republished(self._index, [item.read for item in new_items]))
-        self._discovered.update(
-            (item.read.id, item.record.first_seen) for item in new_items if not item.page.is_history
-        )
-        return [self._resolve_item(item, stored) for item in items]
+        times = [*self._fetch_times, *(item.page.fetched for item in items)]
+        self._fetch_times = [min(times), max(times)]
+        posts = StoredPosts(self._index, (id for item in items for id in (item.record.story, *possible_ids(item.read))))
+        for item in items:
+            if (stored := posts.get(item.record.story)) and split_false_merge(self._index, stored, item.read):
+                posts = StoredPosts(self._index, ())
+        urls = [item.read.canonical_url for item in items if item.read.canonical_url != item.record.url]
+        records = {record.url: record for record in (self._index.get_pages(urls) if urls else ()) if record}
+        republished = find_republished(self._index, [item.read for item in items if not item.record.story])
+        return [self._resolve_item(item, posts, records, republished.get(item.read.id)) for item in items]
 
-    def _resolve_item(self, item: Item, stored: dict[str, Story]) -> Story | SoftError:
-        previous = stored.get(item.record.story or "")
-        story = self._check_canonical_url(item.read, stored)
-        if item.record.url != story.canonical_url:
-            self._page_log_urls[story.id].add(item.record.url)
-        if previous and previous.canonical_url == story.canonical_url:
-            return self._resolve_at_same_url(story, previous, item.page.headline)
-        if (
-            previous
-            and previous.id != story.id
-            and identity.is_same_post_after_redirect(previous, story, item.record.url)
-        ):
-            self._moved[story.id] = previous.id
-        return replace(story, id=self._moved.get(story.id, story.id))
-
-    def _resolve_at_same_url(self, story: Story, previous: Story, headline: Headline | None) -> Story | SoftError:
-        """The ids of further posts at a URL include their dates. A replay may bring any of them again."""
-        is_announced = headline is not None and headline.title == story.title
-        if not is_announced and _is_error_notice(story, previous):
+    def _resolve_item(
+        self, item: Item, posts: StoredPosts, records: Mapping[str, PageRecord], republished_id: str | None
+    ) -> Story | SoftError:
+        """records: of the canonical URLs that differ from the requested ones."""
+        story = self._check_canonical_url(item.read, posts)
+        record = records.get(story.canonical_url) or replace(item.record, story=None, first_seen=story.fetched)
+        previous = posts.get(item.record.story)
+        is_same_url = previous is not None and previous.canonical_url == story.canonical_url
+        if previous and is_same_url and _is_error_notice(story, previous, item.page.headline):
             return SoftError(f"{story.url}: the page no longer shows its story")
-        if _belongs_to(story, previous):
-            return replace(story, id=previous.id)
-        dated_id = story_id(f"{story.canonical_url} {story.published}")
-        (first,) = self._index.get([story.id])
-        return story if first and _belongs_to(story, first) else replace(story, id=dated_id)
+        target = posts.find(story, (item.record if is_same_url else record).story)
+        if item.record.url != story.canonical_url:
+            self._page_log_urls[story.canonical_url].add(item.record.url)
+        if previous and self._has_moved(previous, replace(story, first_seen=record.first_seen), item.record.url):
+            if (twin := posts.find(story, without=previous.id)) and identity.have_same_news(twin, story):
+                self._redirected.append((previous.id, twin.id))
+            target = previous
+        target = target or posts.get(republished_id)
+        story = posts.place(story, target)
+        if target and target.canonical_url != story.canonical_url and target.fetched < story.fetched:
+            self._moves[frozenset((target.canonical_url, story.canonical_url))] = story
+        if (target or story).first_seen == story.fetched and not item.page.is_history:
+            self._discovered[story.id] = records.get(story.canonical_url, item.record).first_seen
+        if target is None and item.record.story:
+            self._mute_if_replayed(story, item.record.url)
+        return story
 
-    def _check_canonical_url(self, story: Story, stored: dict[str, Story]) -> Story:
+    def _has_moved(self, previous: Story, story: Story, requested_url: str) -> bool:
+        """Whether the story that the page log has for a URL is the one that its request gave, at another URL."""
+        if requested_url == previous.canonical_url == story.canonical_url:
+            return False
+        if not identity.is_same_post_after_redirect(previous, story, requested_url):
+            return identity.has_fetch(previous, story)
+        if identity.have_same_news(previous, story):
+            return True
+        earlier = find_earlier_versions(self._index, [story])  # it is no rewrite if another post has had this text
+        return not any(identity.have_same_news(other, story) for other, _ in earlier)
+
+    def _mute_if_replayed(self, story: Story, url: str) -> None:
+        """A story that a replay brings back was news when it was crawled."""
+        (record,) = self._index.get_pages([url])
+        if record and record.checked and record.checked >= story.fetched:
+            mute_stories(self._index, [story], datetime.now(UTC))
+
+    def _check_canonical_url(self, story: Story, posts: StoredPosts) -> Story:
         """Keep the canonical URL that the page declares, unless it belongs to a different story."""
         page_url = canonical(story.url)
         if page_url == story.canonical_url:
@@ -92,59 +113,65 @@ class StoryIdResolver:
             if claimant and not _may_share_url(claimant, story):
                 # An earlier page wrongly declared this URL. Move it before this story overwrites it.
                 self._index.put([_with_canonical_url(claimant, canonical(claimant.url))])
+                posts.release(story.id)
             return story
-        owner = stored.get(story.id)
+        owner = posts.get(story.id)
         if owner and canonical(owner.url) != page_url and not _may_share_url(owner, story):
             return _with_canonical_url(story, page_url)
-        self._recent[story.id] = stored[story.id] = story
+        self._recent[story.id] = story
         if len(self._recent) > MAX_RECENT_STORIES:
             del self._recent[next(iter(self._recent))]
         return story
 
-    def merge_moved(self) -> Mapping[str, int]:
-        """Merge the stories that are stored under two URLs. Returns the number of merges by site.
+    def merge_redirected(self) -> None:
+        """Call this when the resolved stories are stored, and before the page log forgets what their URLs had."""
+        while self._redirected:
+            self._merge(*self._redirected.pop())
 
-        The stories of the run must have been deduplicated. Raises IndexUnavailable.
+    def merge_moved(self) -> Mapping[str, int]:
+        """Merge the stories that are stored under two URLs. Returns the number of moves by site.
+
+        The stories of the crawl must have been deduplicated.
         """
-        merges: Counter[str] = Counter()
-        original_ids = dict(self._moved)
-        if self._first_fetch:
-            original_ids.update(self._find_moved_duplicates(self._first_fetch))
-            original_ids = dict(self._find_renamed(self._first_fetch)) | original_ids
-        for moved_id, original_id in original_ids.items():
-            original, moved = self._index.get([_follow_moves(original_ids, original_id), moved_id])
-            if original is None:
-                continue
-            merged = combine_stories(original, moved) if moved else original
-            if moved:
-                log.info("merged a story with two URLs site=%s %s %s", merged.site, moved.canonical_url, merged.url)
-                self._index.load([merged])
-                self._index.delete([moved.id])
-            merges[merged.site] += 1
-            self._update_page_log(merged, [story for story in (original, moved) if story])
-        records = [record for record in self._index.get_pages(self._recheck_urls) if record and not record.dead]
-        self._index.put_pages([replace(record, next_due=record.checked or record.next_due) for record in records])
-        return merges
+        if not self._fetch_times:
+            return {}
+        since, last = self._fetch_times
+        self.merge_redirected()
+        for ids in [*self._find_renamed(since), *self._find_moved_duplicates(since, last + timedelta(seconds=1))]:
+            self._merge(*ids)
+        for urls, story in self._moves.items():
+            self._update_page_log(story, urls)
+        if datetime.now(UTC) - since < DAY:  # not in a replay of old pages
+            unexplained = set(self._recheck_urls).difference(*self._moves)
+            records = [record for record in self._index.get_pages([*unexplained]) if record and not record.dead]
+            self._index.put_pages([replace(record, next_due=record.checked or record.next_due) for record in records])
+        return Counter(story.site for story in self._moves.values())
+
+    def _merge(self, *ids: str) -> None:
+        first, second = self._index.get(ids)
+        if first and second and first.id != second.id:
+            merge_stories(self._index, first, second)
+            if len(urls := frozenset((first.canonical_url, second.canonical_url))) > 1:
+                self._moves[urls] = max(first, second, key=lambda story: story.fetched)
 
     def _find_renamed(self, since: datetime) -> Iterator[tuple[str, str]]:
         """(new id, earlier id) for the moves that neither a redirect nor deduplication has shown."""
         ids = iter(self._discovered)
         while batch := list(islice(ids, DUPLICATES_PER_BATCH)):
             for earlier, story in find_earlier_versions(self._index, [*filter(None, self._index.get(batch))]):
-                if earlier.first_seen >= self._discovered[story.id]:  # both were listed at once
+                if earlier.first_seen >= self._discovered.get(story.id, story.first_seen):  # both were listed at once
                     continue
                 is_copy_of_removed = earlier.removed and identity.have_same_text(earlier, story)
                 is_moved = is_copy_of_removed and identity.is_moved_duplicate(earlier, story)
-                if is_moved or identity.is_renamed_headline(earlier, story):
+                if is_moved or identity.is_renamed(earlier, story):
                     yield story.id, earlier.id
                 elif earlier.fetched < since and identity.have_same_time(earlier, story):
                     self._recheck_urls.append(earlier.canonical_url)
 
-    def _find_moved_duplicates(self, since: datetime) -> Iterator[tuple[str, str]]:
+    def _find_moved_duplicates(self, since: datetime, until: datetime | None = None) -> Iterator[tuple[str, str]]:
         """(duplicate id, original id) for each duplicate that is the same story of the same site."""
-        is_replay = datetime.now(UTC) - since >= DAY
-        all_duplicates = self._index.scan(including_hidden(all_of(Exact("is", COPY), Between(since, None, "fetched"))))
-        duplicates = (story for story in all_duplicates if story.site in self._sites)
+        query = including_hidden(all_of(Exact("is", COPY), Between(since, until, "fetched")))
+        duplicates = (story for story in self._index.scan(query) if story.site in self._sites)
         while batch := list(islice(duplicates, DUPLICATES_PER_BATCH)):
             originals = self._index.get([duplicate.duplicate_of or "" for duplicate in batch])
             for duplicate, original in zip(batch, originals, strict=True):
@@ -152,50 +179,28 @@ class StoryIdResolver:
                     continue
                 if identity.is_moved_duplicate(original, duplicate):
                     yield duplicate.id, original.id
-                elif original.fetched < since <= duplicate.first_seen and not is_replay:
+                elif original.fetched < since <= duplicate.first_seen:
                     self._recheck_urls.append(original.canonical_url)
 
-    def _update_page_log(self, merged: Story, parts: Sequence[Story]) -> None:
-        """Point all URLs of a merged story to it. Only its canonical URL is fetched again."""
-        urls = {url for story in (merged, *parts) for url in (story.canonical_url, *self._page_log_urls[story.id])}
-        records = {record.url: record for record in self._index.get_pages([*urls]) if record}
-        latest = max(records.values(), key=lambda record: record.checked or record.first_seen, default=None)
-        if latest is None:
+    def _update_page_log(self, moved: Story, urls: frozenset[str]) -> None:
+        """Point a story's URLs to it, unless they have another. Only its own and its newest are fetched again."""
+        found = [*filter(None, self._index.get_pages([*urls.union(*(self._page_log_urls[url] for url in urls))]))]
+        merged, *owners = self._index.get([moved.id, *(record.story or moved.id for record in found)])
+        records = [record for record, owner in zip(found, owners, strict=True) if owner == merged]
+        if merged is None or not records:
             return
-        address = merged.url if merged.url != merged.canonical_url else ""
-        records.setdefault(merged.canonical_url, replace(latest, url=merged.canonical_url, address=address))
-        self._index.put_pages([_point_to_story(record, merged, latest) for record in records.values()])
-
-
-def _point_to_story(record: PageRecord, merged: Story, latest: PageRecord) -> PageRecord:
-    next_due = latest.next_due if record.url == merged.canonical_url else None
-    return replace(record, story=merged.id, checked=latest.checked, next_due=next_due)
-
-
-def _ids_to_compare(item: Item) -> Iterator[str]:
-    """The ids of the stored stories that are needed to decide where the item's story belongs."""
-    story, previous_id = item.read, item.record.story
-    if previous_id:
-        yield previous_id
-    if story.canonical_url != canonical(story.url):
-        yield story.id
-
-
-def _belongs_to(story: Story, stored: Story) -> bool:
-    return any(fetch.at == story.fetched for fetch in stored.fetches) or identity.is_same_post_at_url(stored, story)
+        latest = max(records, key=lambda record: record.checked or record.first_seen)
+        if merged.canonical_url in urls.difference(record.url for record in found):
+            address = merged.url if merged.url != merged.canonical_url else ""
+            records.append(replace(latest, url=merged.canonical_url, address=address))
+        due = dict.fromkeys((merged.canonical_url, moved.canonical_url), latest.next_due)
+        self._index.put_pages(
+            [replace(each, story=merged.id, checked=latest.checked, next_due=due.get(each.url)) for each in records]
+        )
 
 
 def _with_canonical_url(story: Story, url: str) -> Story:
     return replace(story, id=story_id(url), canonical_url=url)
-
-
-def _follow_moves(original_ids: Mapping[str, str], current_id: str) -> str:
-    """The final id of a story that may have moved more than once."""
-    seen = {current_id}
-    while (next_id := original_ids.get(current_id, current_id)) not in seen:
-        current_id = next_id
-        seen.add(current_id)
-    return current_id
 
 
 def _may_share_url(first: Story, second: Story) -> bool:
@@ -203,8 +208,9 @@ def _may_share_url(first: Story, second: Story) -> bool:
     return first.title.casefold() == second.title.casefold() or identity.have_same_text(first, second)
 
 
-def _is_error_notice(story: Story, stored: Story) -> bool:
+def _is_error_notice(story: Story, stored: Story, headline: Headline | None) -> bool:
     """Whether a page has lost its story: it has no date, and nothing in common with the stored text."""
-    if story.published_source not in NOT_OF_THE_PAGE or HEADLINE in (story.kind, stored.kind):
+    is_announced = headline is not None and headline.title == story.title
+    if is_announced or story.published_source not in NOT_OF_THE_PAGE or HEADLINE in (story.kind, stored.kind):
         return False
     return identity.term_similarity(story, stored) < UNRELATED and not _may_share_url(story, stored)

@@ -44,6 +44,7 @@ class BatchedIndexWriter:
         """Wait until the stories are clustered and searchable. Returns, by site, how many moved to another URL."""
         self._index.refresh()
         moved = self._ids.merge_moved()
+        self._ids = StoryIdResolver(self._index)
         if moved:
             self._index.refresh()
         return moved
@@ -52,6 +53,7 @@ class BatchedIndexWriter:
         """For each item, its story as it was stored, or the reason why it was not."""
         results = self._ids.resolve(items)
         stored = iter(self._put_stories([result for result in results if isinstance(result, Story)]))
+        self._ids.merge_redirected()
         return [next(stored) if isinstance(result, Story) else result for result in results]
 
     def _put_stories(self, stories: Sequence[Story]) -> Sequence[Story | Exception]:

@@ -36,9 +36,10 @@ _Texts = Mapping[str, Revision]  # by text hash
 class _SourceRank(IntEnum):
     """Where a text came from. A higher rank replaces a lower one, whichever was fetched first."""
 
-    FEED = 0
-    ALTERNATE_PAGE = 1  # AMP or mobile
-    CANONICAL_PAGE = 2
+    TITLE_ONLY = 0  # as in a sitemap
+    FEED = 1
+    ALTERNATE_PAGE = 2  # AMP or mobile
+    CANONICAL_PAGE = 3
 
 
 def merge_story(stored: Story | None, new: Story) -> Story:
@@ -49,10 +50,11 @@ def merge_story(stored: Story | None, new: Story) -> Story:
     If *new* has `fetches` and `revisions`, they correct the texts of the stored fetches at the same times.
     The stored story's corrections apply to the result.
     """
-    merged = _merge_history(stored and without_corrections(stored), without_corrections(new))
+    merged = _merge_history(stored and restore_summary(without_corrections(stored)), without_corrections(new))
     merged = with_corrections(merged, (stored or new).corrections)
     if stored:  # one live fetch makes an imported story an ordinary one
-        merged = replace(merged, is_history=stored.is_history and new.is_history)
+        other_ids = tuple(sorted({*stored.other_ids, *new.other_ids}))
+        merged = replace(merged, is_history=stored.is_history and new.is_history, other_ids=other_ids)
     if stored is None or (stored.duplicate_of and stored.keys != merged.keys):
         return replace(merged, duplicate_of=None, duplicate_kind=None, cluster=merged.id, joined="", thread=None)
     return replace(
@@ -72,7 +74,7 @@ def combine_stories(stored: Story, other: Story) -> Story:
     source contributes only its `first_seen`.
     """
     corrections = join_corrections(stored, other)
-    stored, other = without_corrections(stored), without_corrections(other)
+    stored, other = (restore_summary(without_corrections(story)) for story in (stored, other))
     best_rank = max(_source_rank(stored), _source_rank(other))
     stories = [story for story in (stored, other) if _source_rank(story) == best_rank]
     texts = {text.text_hash: text for story in stories for text in (*story.revisions, as_revision(story))}
@@ -80,14 +82,26 @@ def combine_stories(stored: Story, other: Story) -> Story:
     first_seen = min(stored.first_seen, other.first_seen)
     latest = replace(_latest_story(stories, fetches), id=stored.id, first_seen=first_seen)
     return replace(
-        with_corrections(_with_history(_with_original_date(latest, stories), fetches, texts), corrections),
+        with_corrections(with_history(_with_original_date(latest, stories), fetches, texts), corrections),
         duplicate_of=stored.duplicate_of,
         duplicate_kind=stored.duplicate_kind,
         cluster=stored.cluster,
         joined=stored.joined,
         thread=stored.thread,
         is_history=stored.is_history and other.is_history,
+        other_ids=tuple(sorted({*stored.other_ids, other.id, *other.other_ids} - {stored.id})),
     )
+
+
+def restore_summary(story: Story) -> Story:
+    """Undo the revisions in which an earlier release replaced a feed's summary with a sitemap's bare headline."""
+    if story.kind != HEADLINE or len({bool(text.body) for text in all_revisions(story)}) == 1:
+        return story
+    texts = {text.text_hash: text for text in all_revisions(story) if text.body}
+    fetches = {fetch.at: fetch for fetch in story.fetches if fetch.text_hash in texts}
+    text = texts[fetches[max(fetches)].text_hash]
+    story = replace(story, title=text.title, body=text.body, text_hash=text.text_hash, fetched=max(fetches))
+    return with_history(story, fetches, texts)
 
 
 def retag(stored: Story, tagged: Story) -> Story:
@@ -115,12 +129,12 @@ def _merge_history(stored: Story | None, new: Story) -> Story:
     own_fetch = next((fetch for fetch in new.fetches if fetch.at == new.fetched), Fetch(new.fetched, ""))
     new_fetch = {new.fetched: replace(own_fetch, text_hash=new.text_hash, notices=new.notices)}
     if stored is None:
-        return _with_history(new, new_fetch, {})
+        return with_history(new, new_fetch, {})
     first_seen = min(stored.first_seen, new.first_seen)
     absences = merge_absences(stored.absences, new.absences)
     stored_rank, new_rank = _source_rank(stored), _source_rank(new)
     if new_rank > stored_rank:
-        return _with_history(replace(new, first_seen=first_seen, absences=absences), new_fetch, {})
+        return with_history(replace(new, first_seen=first_seen, absences=absences), new_fetch, {})
     if new_rank < stored_rank:
         return _with_removal_time(replace(stored, first_seen=first_seen, absences=absences))
     texts = {
@@ -130,7 +144,7 @@ def _merge_history(stored: Story | None, new: Story) -> Story:
     stored_fetches = {fetch.at: corrected.get(fetch.at, fetch) for fetch in stored.fetches}
     fetches = _ignore_substitutes(stored_fetches | new_fetch, texts)
     latest = replace(_latest_story((new, stored), fetches), first_seen=first_seen, absences=absences)
-    return _with_history(_with_original_date(latest, (stored, new)), fetches, texts)
+    return with_history(_with_original_date(latest, (stored, new)), fetches, texts)
 
 
 def _ignore_substitutes(fetches: _Fetches, texts: _Texts) -> _Fetches:
@@ -199,7 +213,7 @@ def _latest_story(stories: Sequence[Story], fetches: _Fetches) -> Story:
     return replace(max(with_current_text, key=lambda story: story.fetched), fetched=latest.fetched)
 
 
-def _with_history(story: Story, fetches: _Fetches, texts: _Texts) -> Story:
+def with_history(story: Story, fetches: _Fetches, texts: _Texts) -> Story:
     """Fill in revisions and edits. A revision starts with each fetch whose text differs from the previous fetch."""
     ordered = tuple(fetches[at] for at in sorted(fetches))
     starts = [ordered[0]]
@@ -238,7 +252,7 @@ def _edit_kind(story: Story, at: datetime) -> EditKind:
             for notice_kind, edit_kind in _EDIT_KINDS.items():
                 if notice_kind in new_kinds:
                     return edit_kind
-            if previous.is_unverified:
+            if previous.is_unverified or previous.source != fetch.source:
                 return "unverified"
             return "updated" if story.kind == "live" else "silent"  # the entries of a live blog carry their own times
     return "silent"
@@ -251,7 +265,7 @@ def have_same_rank(first: Story, second: Story) -> bool:
 
 def _source_rank(story: Story) -> _SourceRank:
     if story.kind == HEADLINE:
-        return _SourceRank.FEED
+        return _SourceRank.FEED if story.body else _SourceRank.TITLE_ONLY
     return _SourceRank.ALTERNATE_PAGE if _is_alternate_page(story) else _SourceRank.CANONICAL_PAGE
 
 

@@ -29,8 +29,9 @@ def parse_url_query(text: str, index: Index) -> ParsedQuery | None:
         return None
     ids = {story_id(url) for url in urls}
     ids |= {record.story for record in index.get_pages(tuple(urls)) if record and record.story}
-    notes = () if any(index.get(tuple(ids))) else ("No story of this address is stored.",)
-    return ParsedQuery(match_ids(sorted(ids)), notes)
+    stored_ids = {story.id for story in index.get(tuple(ids)) if story}
+    notes = () if stored_ids else ("No story of this address is stored.",)
+    return ParsedQuery(match_ids(sorted(ids | stored_ids)), notes)
 
 
 def _find_urls(text: str) -> list[str]:

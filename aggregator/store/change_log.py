@@ -53,11 +53,16 @@ def log_change(
 ) -> LoggedChange:
     """Add an entry to the log. Raises IndexUnavailable."""
     while True:
-        change_id = f"{now.astimezone(UTC):%Y%m%d%H%M%S%f}-{next(_SEQUENCE) % 0x10000:04x}{secrets.token_hex(1)}"
+        change_id = f"{id_prefix(now)}-{next(_SEQUENCE) % 0x10000:04x}{secrets.token_hex(1)}"
         change = LoggedChange(change_id, now, by, topic, text[:MAX_TEXT_CHARS], owner, details or {})
         if store.put_entry(KIND, change_id, to_dict(change), None):
             log.info("changed a %s by=%s id=%s", topic, by, change_id)
             return change
+
+
+def id_prefix(at: datetime) -> str:
+    """The ids of earlier changes sort before this."""
+    return f"{at.astimezone(UTC):%Y%m%d%H%M%S%f}"
 
 
 def save_change(store: KeyValueStore, change: LoggedChange) -> LoggedChange:

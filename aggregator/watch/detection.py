@@ -64,16 +64,17 @@ def find_alerts(
     """fingerprints: those of the clusters at the last check. Unchanged clusters are skipped."""
     scope = WatchScope.from_query(query)
     matches = _matching_stories(events, watch, scope, now)
-    alerts_by_story = history.by_story()
-    recent = [(at, alert) for at, alert in history.alerts if at >= now - UPDATE_PERIOD]
+    recent = _recent_alerts(history, now)
     clusters = {*matches, *events.clusters({id for _, alert in recent for id in (alert.cluster, alert.story)})}
     events.prefetch(clusters)
     current = {cluster: events.fingerprint(cluster) for cluster in sorted(clusters)}
     changed = [cluster for cluster in current if fingerprints.get(cluster) != current[cluster]]
+    history = _follow_merges(history, [story for cluster in clusters for story in events.stories(cluster)])
+    alerts_by_story = history.by_story()
     judge, superseded = None, set[str]()
     if watch.pace == "urgent" and changed:
         stored = {short_id(story.id): story for cluster in clusters for story in events.stories(cluster)}
-        judge, superseded = _create_judge(scope, recent, stored)
+        judge, superseded = _create_judge(scope, _recent_alerts(history, now), stored)
     alerts = []
     for cluster in sorted(changed, key=lambda cluster: -news_weight(events.stories(cluster))):
         stories = [story for story in events.stories(cluster) if scope.allows(story)]
@@ -103,6 +104,30 @@ def find_alerts(
             quote = choose_quote(quotable, lead)
             alerts.append(replace(alert, quote=quote, named_in_text=_named_only_in_text(lead, scope.people)))
     return DetectedAlerts(tuple(sorted(alerts, key=lambda alert: alert.is_update)), current)
+
+
+def _recent_alerts(history: AlertHistory, now: datetime) -> list[tuple[datetime, Alert]]:
+    return [(at, alert) for at, alert in history.alerts if at >= now - UPDATE_PERIOD]
+
+
+def _follow_merges(history: AlertHistory, stories: Sequence[Story]) -> AlertHistory:
+    """What was sent about a story counts for the one that it has been merged into."""
+    merged = {short_id(id): story for story in stories for id in story.other_ids}
+
+    def follow(alert: Alert, at: datetime) -> Alert:
+        for old_id in merged.keys() & alert.stories:
+            story = merged[old_id]
+            facts = [key.replace(old_id, short_id(story.id)) for key in alert.facts]
+            if news_time(story) <= at:
+                facts.append(headline_fact(story, "").key)
+            lead = story.id if alert.story in story.other_ids else alert.story
+            alert = replace(alert, story=lead, stories=(*alert.stories, short_id(story.id)), facts=tuple(facts))
+        return alert
+
+    if not merged:
+        return history
+    sent = history.bulletins
+    return AlertHistory([replace(each, alerts=tuple(follow(one, each.at) for one in each.alerts)) for each in sent])
 
 
 def _create_judge(

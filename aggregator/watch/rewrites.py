@@ -18,14 +18,18 @@ class Rewrite:
 
 
 def find_rewrite(story: Story) -> Rewrite | None:
-    """The latest edit that brought news. A new headline above the same text is none, unless it is all that we have."""
+    """The latest edit that brought news."""
     for after, before in pairwise(reversed(all_revisions(story))):
-        if after.title == before.title:
-            continue
-        new, old = StoryText(after.body, after.title), StoryText(before.body, before.title)
-        if (new.top != old.top and adds_news(new, old)) or (story.kind == HEADLINE and changes_claim(new, old)):
+        if is_rewrite(StoryText(after.body, after.title), StoryText(before.body, before.title), story.kind):
             return Rewrite(before, after.fetched)
     return None
+
+
+def is_rewrite(new: StoryText, old: StoryText, kind: str) -> bool:
+    """A new headline above the same text brings no news, unless it is all that we have. kind: that of the story."""
+    if new.title == old.title:
+        return False
+    return (new.top != old.top and adds_news(new, old)) or (kind == HEADLINE and changes_claim(new, old))
 
 
 def news_time(story: Story) -> datetime:

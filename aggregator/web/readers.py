@@ -6,7 +6,7 @@ The lists belong to the key of a signed-in user, and otherwise to a random cooki
 import re
 import secrets
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from datetime import UTC, date, datetime, timedelta
 from hashlib import blake2b
 from typing import Annotated, Any, Self
@@ -36,6 +36,7 @@ COOKIE_MAX_AGE_S = 400 * 24 * 3600  # the longest that browsers allow
 EXPIRY = timedelta(days=200)  # lists that haven't changed for this long are deleted
 MAX_LENGTHS = {"read": 500, "searches": 20}  # the oldest values are dropped, because an entry holds 64 KiB
 DEFAULT_MAX_LENGTH = 150
+EVENTS_TTL_S = 60
 REREAD_INTERVAL = timedelta(minutes=1)  # opening an event again sooner doesn't update its time
 _ID_CHANGE = re.compile(r"([+-])([\w.'-]{1,100})")
 _SEARCH_CHANGE = re.compile(r"([+-])([\w.~%&=+*-]{1,500})", re.ASCII)  # the value is a query string
@@ -122,7 +123,20 @@ def take_over_lists(context: AppContext, cookie: str, session: Session) -> None:
 def load_lists(context: AppContext, cookie: str, session: Session | None) -> ReaderState:
     """The lists of the session's key, or without a session those of the cookie."""
     token = _owner_token(context, cookie, session)
-    return ReaderState.from_entry(context.index.get_entry(KIND, _entry_key(token)) if token else None)
+    return _read_entry(context, context.index.get_entry(KIND, _entry_key(token)) if token else None)
+
+
+def _read_entry(context: AppContext, entry: StoreEntry | None) -> ReaderState:
+    """An event may have been merged into another since it was starred, clipped or muted."""
+    reader = ReaderState.from_entry(entry)
+    if not (ids := (*reader.starred, *reader.clips, *reader.muted)):
+        return reader
+    events = context.cache.get_or_set(("current events", ids), EVENTS_TTL_S, lambda: current_events(context.index, ids))
+
+    def follow(saved: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(events.get(id, id) for id in saved))
+
+    return replace(reader, starred=follow(reader.starred), clips=follow(reader.clips), muted=follow(reader.muted))
 
 
 def load_reader(context: CurrentContext, token: ReaderToken = "") -> ReaderState:
@@ -143,7 +157,7 @@ def update_lists(context: AppContext, token: str, changes: list[ListChange]) -> 
     now = context.now().now
 
     def apply_changes(entry: StoreEntry | None) -> Mapping[str, Any]:
-        reader = ReaderState.from_entry(entry)
+        reader = _read_entry(context, entry)
         lists = {name: list(getattr(reader, name)) for name in LISTS}
         read_times = reader.read_times()
         for name, sign, value in changes:

@@ -17,6 +17,7 @@ INTERNAL_FIELDS = {
     *("byline", "body_doubt", "original_url", "published_confidence", "published_offset", "mentions"),  # of extraction
     *("text_hash", "keys", "profile", "joined"),  # of deduplication and clustering
     *("first_seen", "fetches", "revised", "revisions", "absences", "is_history"),  # summed up by `edits` and `marks`
+    "other_ids",
     *("corrections", "uncorrected"),  # the other fields reflect them
 }
 

@@ -10,11 +10,17 @@ FALL = make_clusterable_story("a", "Singer in hospital", "Doctors are treating a
 DEATH = make_clusterable_story("a", "Star dies at 78", "Her family has announced the funeral.", at=2)
 
 
-def test_a_rewrite_about_the_same_person_or_with_a_notice_is_the_same_post() -> None:
+def test_other_news_with_a_new_date_is_another_post_unless_it_has_a_notice() -> None:
     names = (UnlinkedName("Nova Vale", "about", 1.0),)
-    assert not identity.is_same_post_at_url(FALL, DEATH)
-    assert identity.is_same_post_at_url(replace(FALL, names=names), replace(DEATH, names=names))
+    assert not identity.is_same_post_at_url(replace(FALL, names=names), replace(DEATH, names=names))
+    assert identity.is_same_post_at_url(FALL, replace(DEATH, published=FALL.published))
     assert identity.is_same_post_at_url(FALL, replace(DEATH, notices=(Notice("retraction", "We retract it."),)))
+
+
+def test_a_poorer_source_with_graver_news_is_not_ignored() -> None:
+    headline = make_story("a", "Singer dies at 78", kind="headline")
+    assert not identity.is_same_post_at_url(FALL, headline)
+    assert identity.is_same_post_at_url(FALL, replace(headline, title="Shock for her fans"))
 
 
 def test_a_redirect_to_an_unrelated_or_older_story_joins_nothing() -> None:
@@ -22,10 +28,13 @@ def test_a_redirect_to_an_unrelated_or_older_story_joins_nothing() -> None:
     assert not identity.is_same_post_after_redirect(DEATH, replace(FALL, title="Star in hospital"), DEATH.url)
 
 
-def test_only_the_own_url_of_a_post_redirects_to_its_rewrite() -> None:
-    rewrite = replace(DEATH, title="Singer dies in hospital")
-    assert identity.is_same_post_after_redirect(FALL, rewrite, FALL.url)
-    assert not identity.is_same_post_after_redirect(FALL, rewrite, "https://news.example/latest")
+def test_a_rewrite_has_the_time_of_its_post_and_comes_from_its_url() -> None:
+    post, later = replace(FALL, published_precision="minute"), replace(DEATH, title="Singer dies in hospital")
+    rewrite = replace(later, published=post.published)
+    assert identity.is_same_post_after_redirect(post, rewrite, post.url)
+    assert not identity.is_same_post_after_redirect(post, later, post.url)
+    assert not identity.is_same_post_after_redirect(post, rewrite, "https://news.example/latest")
+    assert not identity.is_same_post_after_redirect(post, replace(rewrite, first_seen=post.first_seen), post.url)
 
 
 def test_a_date_in_a_url_is_not_the_number_of_a_post() -> None:

@@ -13,6 +13,7 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Notice
+from aggregator.pipeline.stored_posts import merge_stories
 from aggregator.service.context import AppContext
 from aggregator.web import readers
 from aggregator.web.readers import KIND, MAX_LENGTHS, delete_expired
@@ -81,6 +82,22 @@ def test_an_event_can_be_starred_and_unstarred(client: TestClient) -> None:
     assert list_headlines(starred) == [BAKERY.title]
     assert starred.cssselect(".star")[0].get("aria-pressed") == "true"
     press(client, "/?show=starred", f"Star: {BAKERY.title}")
+    assert list_headlines(get_page(client, "/?show=starred")) == []
+
+
+def test_a_star_follows_a_story_that_is_merged_into_another(client: TestClient, filled_index: Index) -> None:
+    later = BAKERY.fetched + timedelta(minutes=5)
+    renamed = make_full_story("renamed", title="The bakery closes", body=unique_body("closes"), fetched=later)
+    add_stories(filled_index, [renamed])
+    press(client, "/", f"Star: {renamed.title}")
+    merge_stories(filled_index, *filled_index.get([BAKERY.id, renamed.id]))
+    filled_index.refresh()
+    cookies, client = client.cookies, make_client(make_app(filled_index))
+    client.cookies = cookies
+    assert list_headlines(get_page(client, "/?show=starred")) == [renamed.title]
+    for path in (f"/stories/{renamed.id}", f"/clusters/{renamed.id}"):
+        assert renamed.title in client.get(path, follow_redirects=True).text
+    press(client, "/?show=starred", f"Star: {renamed.title}")
     assert list_headlines(get_page(client, "/?show=starred")) == []
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from elasticsearch import AuthorizationException, BadRequestError, NotFoundError
@@ -19,6 +20,7 @@ from aggregator.index.elastic.server import ElasticAddress, ElasticServer, error
 from aggregator.index.elastic.stories import ElasticStories
 from aggregator.index.elastic.story_upgrade import StoryUpgrade
 from aggregator.index.epoch import optional_datetime
+from aggregator.index.forwarding import get_forwarded
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Story
 from aggregator.people.cache_files import cache_directories
@@ -69,7 +71,7 @@ class ElasticIndex:
         store = ElasticKeyValueStore(self._server, self._aliases["register"])
         self._stories = ElasticStories(self._server, f"{self._aliases['stories']}-write", store)
         self.put = self._stories.put
-        self.get = self._stories.get
+        self.get = partial(get_forwarded, self._stories.get, store.get_entries)
 
         searcher = ElasticSearcher(self._server, self._aliases["stories"])
         self._search = searcher.search

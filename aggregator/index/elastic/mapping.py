@@ -116,6 +116,7 @@ _STORY_FIELDS = {
     "is_history": {"type": "boolean", "index": False, "doc_values": False},
     "corrections": _STORED_OBJECT,
     "uncorrected": _STORED_OBJECT,
+    "other_ids": _STORED_ONLY,
     # The remaining fields are derived for searching. Times are microseconds since 1970, because the milliseconds of a
     # date field are too coarse to sort stories exactly like the embedded index.
     "celebrity": _KEYWORD,

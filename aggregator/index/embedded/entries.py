@@ -2,7 +2,7 @@
 
 import json
 import sqlite3
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from aggregator.index.embedded.database import Database
@@ -33,6 +33,10 @@ class SqliteKeyValueStore:
             return None
         with self._database.connection() as db:
             return select_entry(db, kind, key)
+
+    def get_entries(self, kind: str, keys: Sequence[str]) -> dict[str, StoreEntry]:
+        """The entries that exist, by key."""
+        return {key: entry for key in keys if (entry := self.get_entry(kind, key))}
 
     def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> StoreEntry | None:
         """See `KeyValueStore.put_entry`."""

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import closing, suppress
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from math import inf
 from pathlib import Path
 from typing import Any, TypeVar
@@ -32,6 +33,7 @@ from aggregator.index.embedded.search import EmbeddedSearcher
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
 from aggregator.index.epoch import optional_datetime, to_microseconds
+from aggregator.index.forwarding import get_forwarded
 from aggregator.index.old_verdicts import LABEL_FIELDS, select_fields
 from aggregator.model import Story
 from aggregator.query.nodes import And, Between, Node
@@ -66,7 +68,7 @@ class EmbeddedIndex:
         self.cluster_pending = self._clusterer.cluster_pending
         self.invalidate_caches = self._clusterer.invalidate_caches
         self.unpin = self._clusterer.unpin
-        self.get = self._storage.get
+        self.get = partial(get_forwarded, self._storage.get, self._storage.key_values.get_entries)
         self.sites = self._storage.sites
 
         pages = self._storage.pages

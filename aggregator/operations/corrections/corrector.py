@@ -256,9 +256,11 @@ class Corrector:
         A story that has been moved again stays where it is.
         """
         events = {}
-        for story in filter(None, self.index.get(list(moves))):
+        stories = {id: story for id, story in zip(moves, self.index.get(list(moves)), strict=True) if story}
+        moves = {**moves, **{story.id: moves[id] for id, story in stories.items()}}  # some may have been merged since
+        for story in stories.values():
             before, after, *_ = moves[story.id]
-            if story.event_id == after:
+            if story.event_id == (story.id if after in story.other_ids else after):
                 (namesake,) = self.index.get([before])  # shows whether that event has since merged into another
                 events[story.id] = namesake.event_id if namesake and before not in moves else before
         if not events:

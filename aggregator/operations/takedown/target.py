@@ -99,6 +99,7 @@ def _story_target(index: Index, urls: set[str]) -> TakedownTarget:
             of_site = index.scan_fields(including_hidden(Exact("site", record.site)), ("id", "canonical_url"))
             ids |= {fields["id"] for fields in of_site if fields["canonical_url"] in urls}
     stories = [story for story in index.get([*ids]) if story]
+    ids.update(id for story in stories for id in (story.id, *story.other_ids))
     for site in {record.site for record in records.values()} | {story.site for story in stories}:
         records |= {record.url: record for record in index.scan_pages(site) if record.story in ids}
     return TakedownTarget(

@@ -32,6 +32,14 @@ class Reanalyser:
         """The story with current people, names, claim, happenings and promotion. All other fields stay."""
         return keeping_corrections(stored, self._analyse)
 
+    def analyse_new_text(self, story: Story) -> Story:
+        """Like `analyse`, but with the credits and the terms for grouping too."""
+        try:
+            return keeping_corrections(story, self._pipeline.analyse)
+        except Exception as error:  # noqa: BLE001 - a project's own stage may need the page, or may drop the story
+            log.warning("could not analyse %s again (%s: %s)", story.url, type(error).__name__, error)
+            return story
+
     def _analyse(self, stored: Story) -> Story:
         stored = label_story(stored)  # first, because a promotion gets no claim label
         story = self._combine(stored, self._pipeline.retag(stored))

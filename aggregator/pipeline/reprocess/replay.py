@@ -3,12 +3,14 @@
 import asyncio
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from itertools import groupby, islice
 from pathlib import Path
 
 from aggregator.archive import runs
 from aggregator.archive.runs import DONE, ArchivedPage
 from aggregator.config import Config, project
+from aggregator.dedupe.duplicates import ROUND
 from aggregator.model import Page
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline.item import Item
@@ -63,12 +65,13 @@ class Replay:
 
     async def _replay_file(self, path: Path) -> Path:
         """Returns the path of the file, which may have moved."""
-        for _, records in groupby(runs.read_records(path), lambda record: record.run):  # a packed file has many runs
-            await self._replay_pages(self._read_pages(records))
-            await asyncio.to_thread(self.run.flush_removals)
+        is_finished = True
+        for start, records in groupby(runs.read_records(path), _CrawlStarts()):
+            await self._replay_pages(self._read_pages(records), start)
             if self.run.error:
-                break
-        if self.run.error or path.parent.name == DONE:
+                return path
+            is_finished &= await asyncio.to_thread(self.run.finish_crawl)
+        if not is_finished or path.parent.name == DONE:
             return path
         return runs.move_to_done(self.run.config.archive_dir, path)
 
@@ -85,9 +88,9 @@ class Replay:
             if site := finder.find(page.url):
                 yield decode_body(replace(page, site=site), self.run.config.download_maxsize)
 
-    async def _replay_pages(self, pages: Iterator[Page]) -> None:
+    async def _replay_pages(self, pages: Iterator[Page], start: datetime) -> None:
         while not self.run.error and (batch := list(islice(pages, CONCURRENT_PAGES))):
-            await self.process_items(await self.to_items(batch))
+            await self.process_items([_as_discovered(item, start) for item in await self.to_items(batch)])
 
     async def to_items(self, pages: Sequence[Page]) -> list[Item]:
         """The pages with their records in the page log. Raises IndexUnavailable."""
@@ -107,3 +110,24 @@ class Replay:
     async def close(self) -> None:
         """Close the pipelines."""
         await self._pipelines.close()
+
+
+class _CrawlStarts:
+    """Gives each record the start of its crawl. A merged file doesn't name its runs, but none requests a URL twice."""
+
+    def __init__(self) -> None:
+        self._run = ""
+        self._fetches: dict[str, datetime] = {}
+
+    def __call__(self, record: ArchivedPage) -> datetime:
+        page, url = record.page, record.page.requested or record.page.url
+        if record.run != self._run or (url in self._fetches and not page.is_history):
+            self._run, self._fetches = record.run, {}
+        self._fetches.setdefault(url, page.fetched)
+        return next(iter(self._fetches.values()))
+
+
+def _as_discovered(item: Item, start: datetime) -> Item:
+    """A crawl discovers its URLs before it fetches any. That shows which posts were listed at once."""
+    first_seen = min(item.record.first_seen, max(start, item.page.fetched - ROUND))
+    return replace(item, record=replace(item.record, first_seen=first_seen))

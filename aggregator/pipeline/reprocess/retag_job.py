@@ -19,6 +19,7 @@ from aggregator.model import Story
 from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
+from aggregator.revisions.merge import restore_summary
 from aggregator.schedule.people_changes import have_people_changed, queue_people_changes
 from aggregator.schedule.work.maintenance import JobFunction
 from aggregator.watch.muting import WatchBusy, mute_checked_stories, mute_events, mute_stories
@@ -77,6 +78,8 @@ class QueueRetagger:
             if queued.task.after is None:
                 mute_checked_stories(self._index, now)
             mute_events(self._index, self._config, changed, now)
+            restored = [story for hit in page.hits if (story := restore_summary(hit.story)) is not hit.story]
+            self._index.put([self._reanalyser.analyse_new_text(story) for story in restored])
             self._free_false_duplicates([hit.story for hit in page.hits if hit.story.duplicate_of], now)
         self.stats += RetagStats(len(page.hits), self._index.retag(changed) if changed else 0)
         save_progress(self._index, queued, page.next)

@@ -6,6 +6,7 @@ from datetime import datetime
 from html import escape, unescape
 
 from aggregator.model import Headline, Page
+from aggregator.pipeline.item import FEED_HEADER
 from aggregator.reading.jsonld import plain_text
 from aggregator.text.printable import comparison_key
 from aggregator.text.urls import BadUrl, canonical, join_url
@@ -23,7 +24,7 @@ def page_from_feed(link: str, site: str, now: datetime, headline: Headline, text
     if len(text.split()) < MIN_WORDS or _is_teaser(text, link):
         return None
     body = "".join(_render_html(headline, text)).encode("utf-8", "replace")
-    headers = {"content-type": "text/html; charset=utf-8"}
+    headers = {"content-type": "text/html; charset=utf-8", FEED_HEADER: headline.source}
     return Page(link, body, site, now, headers=headers, listed=headline.published, headline=headline)
 
 

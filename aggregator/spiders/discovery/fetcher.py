@@ -40,7 +40,7 @@ class SourcePoll:
     stories: the number of story links. reason: of the last failure.
     section: only stories with this path segment are taken. urls, dates: of its stories, including old ones.
     scope: if given, only the stories in it are taken.
-    is_widened: it is a section's feed, and has redirected to that of the whole site.
+    is_widened: it is a section's feed, and has redirected to that of the whole site. source: see `Headline`.
     """
 
     is_trial: bool = False
@@ -54,6 +54,7 @@ class SourcePoll:
     dates: list[datetime] = field(default_factory=list)
     scope: Scope | None = None
     is_widened: bool = False
+    source: str = ""
 
     @property
     def works(self) -> bool:

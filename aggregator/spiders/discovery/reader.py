@@ -19,7 +19,7 @@ from aggregator.spiders.discovery.recorder import LinkCounts, LinkRecorder
 from aggregator.spiders.discovery.scope import Scope, section_of
 from aggregator.spiders.discovery.site import Site, Source
 from aggregator.spiders.discovery.state import DiscoveryState, hash_link
-from aggregator.text.urls import canonical, is_listing_like
+from aggregator.text.urls import canonical, is_listing_like, story_id
 
 MAX_CATCH_UP_PAGES = 30  # of a feed after a gap; WordPress has 10 stories on each
 OVERLAP = timedelta(hours=1)  # with the last poll, so that what was published during it is included
@@ -54,7 +54,7 @@ class SourceReader:
 
         since: for a sitemap, skip the links that are older or undated. scope: skip the links outside it.
         """
-        poll = SourcePoll(is_trial, section=source.section, scope=scope)
+        poll = SourcePoll(is_trial, section=source.section, scope=scope, source=story_id(source.url)[:8])
         if source.kind == "feed":
             await self._read_feed(poll, source.url)
         elif source.kind == "sitemap":
@@ -76,6 +76,7 @@ class SourceReader:
         if poll.scope:
             scope = poll.scope.with_hosts(self.spider.moved_to)  # this source may just have shown a move
             links = await asyncio.to_thread(lambda: [link for link in links if link.url in scope])
+        links = [replace(link, headline=link.headline and replace(link.headline, source=poll.source)) for link in links]
         counts = await self.recorder.add_links(links, since)
         poll.stories += counts.stories
         poll.urls += (link.url for link in links)

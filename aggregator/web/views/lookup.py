@@ -40,7 +40,8 @@ def load_story(context: AppContext, key: str) -> StoryDetail:
     (story,) = context.index.get([key])
     if story is None or story.is_hidden:
         raise ResourceNotFound(f"There is no story {key!r}; it may have been taken down")
-    duplicates = context.index.search(Search(Exact("duplicate_of", key), "newest", MAX_DUPLICATES, deduplicated=False))
+    query = Exact("duplicate_of", story.id)
+    duplicates = context.index.search(Search(query, "newest", MAX_DUPLICATES, deduplicated=False))
     return serialize_story(story, tuple(map(serialize_hit, duplicates.hits)), with_texts=context.config.web_full_text)
 
 
