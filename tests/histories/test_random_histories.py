@@ -1,0 +1,131 @@
+"""Whatever an outlet and our user do, in any order, the promises about stories hold. `History` checks them."""
+
+import os
+from contextlib import ExitStack
+from math import inf
+
+import pytest
+from hypothesis import HealthCheck, Phase, settings
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
+
+from tests.support.backends import clear_server_index, temporary_server_index
+from tests.support.changing_outlet import PEOPLE, ChangingOutlet
+from tests.support.fuzzing import EXAMPLES_VARIABLE
+from tests.support.history import open_history
+
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
+
+MAX_POSTS = 5  # if more go missing at once, that counts as an outage
+POSITIONS = st.integers(0, MAX_POSTS - 1)
+KINDS = ("rename", "redirect", "drop_from_feed", "block", "reuse_url", "publish", "edit", "retitle", "redate", "delete")
+CHANGES = st.lists(st.tuples(st.sampled_from((*KINDS, "restore")), POSITIONS, POSITIONS), min_size=1, max_size=3)
+MINUTES = st.sampled_from((370, 70, 20, 1500))
+
+
+def pick(choices, position):
+    return choices[position % len(choices)]
+
+
+class Histories(RuleBasedStateMachine):
+    def __init__(self, folder, address):
+        super().__init__()
+        self.folder, self.address = folder, address
+        self.exports = []
+        self.done = {"replay", "export"}  # since the last crawl; a repetition would show nothing new
+        self.stack = ExitStack()
+
+    @initialize(has_numbers=st.booleans(), lacks_summaries=st.booleans(), is_blocking=st.booleans(), gap=POSITIONS)
+    def start(self, has_numbers, lacks_summaries, is_blocking, gap):
+        self.outlet = ChangingOutlet(has_numbers=has_numbers, has_summaries=not lacks_summaries)
+        self.outlet.is_blocking = is_blocking
+        self.history = self.stack.enter_context(open_history(self.folder, self.outlet, self.address))
+        self.outlet.publish()
+        self.history.wait(gap)
+        self.outlet.publish()
+        self.history.crawl(5)
+
+    def teardown(self):
+        self.stack.close()
+        if self.address:
+            clear_server_index(self.address)
+
+    @rule(changes=CHANGES, minutes=MINUTES, is_reversed=st.booleans())
+    def crawl(self, changes, minutes, is_reversed):
+        self.interrupted_crawl(changes, minutes, is_reversed, inf)
+
+    @rule(changes=CHANGES, minutes=MINUTES, is_reversed=st.booleans(), writes=st.integers(2, 12))
+    def interrupted_crawl(self, changes, minutes, is_reversed, writes):
+        self.history.wait(minutes)
+        for change in changes:
+            self.change_outlet(*change)
+        self.history.crawl(5, is_reversed=is_reversed, writes=writes)
+
+    @rule(position=POSITIONS, changes=CHANGES, minutes=MINUTES)
+    def correct_and_crawl(self, position, changes, minutes):
+        post = pick([post for post in self.outlet.posts if post in self.history.shown.values()], position)
+        if post in self.history.hidden:
+            self.history.undo(post)
+        else:
+            self.history.hide(post)
+        self.crawl(changes, minutes, is_reversed=False)
+
+    @precondition(lambda self: "replay" not in self.done)
+    @rule(compaction=st.sampled_from(("pack", "merge", None)))
+    def replay(self, compaction):
+        self.done.add("replay")
+        if compaction:
+            self.history.compact(pack=compaction == "pack")
+        self.history.rebuild()
+        self.history.replay()
+
+    @precondition(lambda self: "export" not in self.done)
+    @rule(position=POSITIONS)
+    def export_and_import(self, position):
+        self.done.add("export")
+        self.exports.append(self.history.export())
+        self.history.import_file(pick(self.exports, position))
+
+    def change_outlet(self, kind, position, other):
+        outlet = self.outlet
+        self.done.clear()
+        self.history.wait(2)
+        has_room = len(outlet.posts) < MAX_POSTS
+        if kind == "block":
+            outlet.is_blocking = not outlet.is_blocking
+        elif kind == "restore" or not outlet.online:
+            outlet.restore(pick([post for post in outlet.posts if post.is_deleted] or outlet.posts, position))
+        elif kind == "publish" and has_room:
+            outlet.publish(pick(PEOPLE, other))
+        elif kind == "reuse_url" and has_room:
+            self.history.wait(65)
+            outlet.reuse_url(pick(outlet.online, position), pick(PEOPLE, other))
+        elif kind == "redirect":
+            post = pick(outlet.online, position)
+            outlet.delete(post, pick([each for each in outlet.online if each is not post] or [None], other))
+        elif kind not in ("publish", "reuse_url"):
+            getattr(outlet, kind)(pick(outlet.online, position))
+
+
+def run_histories(folder, address, count):
+    is_fuzzing = EXAMPLES_VARIABLE in os.environ
+    options = settings(
+        max_examples=5 * count if is_fuzzing else count,
+        stateful_step_count=8,
+        derandomize=not is_fuzzing,
+        database=None,
+        phases=[Phase.generate],  # shrinking a history takes minutes
+        report_multiple_bugs=False,
+        suppress_health_check=list(HealthCheck),
+    )
+    run_state_machine_as_test(lambda: Histories(folder, address), settings=options)
+
+
+def test_the_promises_hold_in_the_embedded_index(tmp_path):
+    run_histories(tmp_path, "", 12)
+
+
+@pytest.mark.elasticsearch
+def test_the_promises_hold_on_elasticsearch(tmp_path, elasticsearch):
+    with temporary_server_index(elasticsearch) as address:
+        run_histories(tmp_path, address, 2)

@@ -1,0 +1,182 @@
+"""A project that follows a `ChangingOutlet`, and checks the promises of docs/design.md after all that it does."""
+
+import shutil
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+from uuid import uuid4
+
+import time_machine
+
+from aggregator.archive import runs
+from aggregator.archive.compaction import compact
+from aggregator.config import Config
+from aggregator.index import Index, open_index
+from aggregator.model import HEADLINE, Story
+from aggregator.operations.corrections.corrector import Corrector
+from aggregator.people.tagger import current_gazetteer
+from aggregator.pipeline.exports import json_lines
+from aggregator.pipeline.imports import import_files
+from aggregator.pipeline.reprocess.replay import replay
+from aggregator.query.visibility import ALL_STORED
+from aggregator.revisions.marks import story_marks
+from aggregator.watch import Watch, add_watch
+from aggregator.watch.bulletin import Alert
+from aggregator.watch.checks import check_watches
+from aggregator.watch.state import load_bulletins
+from tests.support import inline_crawl
+from tests.support.changing_outlet import ChangingOutlet, Post
+
+START = datetime(2026, 11, 23, 6, tzinfo=UTC)
+
+
+class History:
+    def __init__(self, config: Config, index: Index, clock: Any, outlet: ChangingOutlet) -> None:
+        self.config, self.index, self.outlet = config, index, outlet
+        self.folder = config.archive_dir.parent
+        self.hidden: dict[Post, str] = {}  # the id of each correction
+        self.shown: dict[str, Post] = {}  # by story id
+        self._clock = clock
+        self._events: set[str] = set()
+        self._text_chars: Counter[Post] = Counter()
+        self._was_corrected: set[Post] = set()
+
+    def wait(self, minutes: int) -> None:
+        self._clock.shift(timedelta(minutes=minutes))
+
+    def crawl(self, minutes: int = 70, **options: Any) -> None:
+        """Crawl after some minutes, and check the watch."""
+        self.wait(minutes)
+        inline_crawl.crawl(self.config, self.outlet, **options)
+        self.check()
+
+    def hide(self, post: Post) -> None:
+        """Uses the first id that the story was shown with."""
+        self.hidden[post] = self._corrector.correct("hide", next(id for id in self.shown if self.shown[id] is post)).id
+        self._was_corrected.add(post)
+
+    def undo(self, post: Post) -> None:
+        self._corrector.undo(self.hidden.pop(post))
+
+    def compact(self, *, pack: bool) -> None:
+        compact(self.config.archive_dir, datetime.now(UTC) + timedelta(days=30), pack=pack)
+
+    def replay(self) -> None:
+        before = self.stories()
+        replay(self.config, runs.list_files(self.config.archive_dir, runs.DONE))
+        self._compare_replayed(before, self.stories(), "a replay", set())
+        self.check()
+
+    def rebuild(self) -> None:
+        """The archive has no corrections."""
+        config = self._with_empty_index()
+        replay(config, runs.list_files(config.archive_dir, runs.DONE))
+        with closing(open_index(config.index)) as index:
+            self._compare_replayed(self.stories(), [*index.scan(ALL_STORED)], "the archive", self._was_corrected)
+
+    def _compare_replayed(self, before: list[Story], after: list[Story], source: str, skipped: set[Post]) -> None:
+        """A replay knows more than the crawl did, so it may join the two stories of a post that was in doubt."""
+        find_post = self.outlet.find_post
+        counts = Counter(find_post(story.title) for story in before)
+        assert counts.keys() == {find_post(story.title) for story in after}, f"{source} has other posts"
+        posts = {post for post in counts if counts[post] == 1} - skipped
+        old, new = ([story for story in stories if find_post(story.title) in posts] for stories in (before, after))
+        _assert_same_stories(old, new, source)
+
+    def export(self) -> Path:
+        """Also imports the file into an empty index. An export has no earlier texts, and so no edits."""
+        stories, file = [story for story in self.stories() if not story.is_hidden], self.folder / f"{uuid4()}.jsonl"
+        file.write_text("".join(json_lines(stories)), encoding="utf-8")
+        config = self._with_empty_index()
+        with closing(open_index(config.index)) as index:
+            assert not any(step.error for step in import_files(index, config, [file]))
+            imported = list(index.scan(ALL_STORED))
+        _assert_same_stories(stories, imported, "the export", ignored_mark="silent")
+        return file
+
+    def import_file(self, file: Path) -> None:
+        before = self.stories()
+        assert not any(step.error for step in import_files(self.index, self.config, [file]))
+        assert self.stories() == before, "an import changed stories"
+
+    def stories(self, post: Post | None = None) -> list[Story]:
+        self.index.refresh()
+        return [story for story in self.index.scan(ALL_STORED) if post in (None, self.outlet.find_post(story.title))]
+
+    def alerts(self) -> list[Alert]:
+        """Check the watch, and return all that it has ever sent."""
+        assert not check_watches(self.index, self.config, datetime.now(UTC)).faults
+        return [alert for slot in load_bulletins(self.index, "quay") for alert in slot.outgoing.bulletin.alerts]
+
+    def check(self) -> None:
+        news = (alert for alert in self.alerts() if not any("took its story down" in line for line in alert.news))
+        alerts = Counter(self.outlet.find_post(alert.title) for alert in news)
+        by_post = defaultdict(list)
+        for story in self.stories():
+            post = self.outlet.find_post(story.title)
+            by_post[post].append(story)
+            self.shown.setdefault(story.id, post)
+            self._events.add(story.event_id)
+        for post in {*self.shown.values(), *self.outlet.served}:
+            self._check_post(post, by_post[post], alerts[post])
+        for (id, post), story in zip(self.shown.items(), self.index.get([*self.shown]), strict=True):
+            assert story in by_post[post], f"{id} no longer leads to {post.news!r}"
+        assert all(self.index.get([*self._events])), "the id of an event leads nowhere"
+
+    def _check_post(self, post: Post, stories: list[Story], alerts: int) -> None:
+        assert stories, f"lost the story {post.news!r}"
+        text_chars = max(len(story.body) for story in stories)
+        assert text_chars >= self._text_chars[post], f"lost the text of {post.news!r}"
+        self._text_chars[post] = text_chars
+        if post in self.outlet.served:
+            assert self.outlet.served[post] in [story.title for story in stories if story.kind != HEADLINE]
+        marks = {mark for story in stories for mark in story_marks(story)}
+        assert "silent" not in marks or "text" in post.changes, f"{post.news!r} was never edited"
+        assert any(story.is_hidden for story in stories) == (post in self.hidden)
+        if not self._is_in_doubt(post):
+            assert len(stories) == 1, f"{post.news!r} is stored twice"
+            assert alerts <= 1, f"{post.news!r} was sent twice"
+            assert "removed" not in marks or "deletion" in post.changes, f"{post.news!r} was never removed"
+
+    def _is_in_doubt(self, post: Post) -> bool:
+        """Whether so much has changed with its URL that it may count as two posts."""
+        return "url" in post.changes and bool(post.changes & {"date", "reuse"})
+
+    @property
+    def _corrector(self) -> Corrector:
+        gazetteer = current_gazetteer(self.config.people_file)
+        return Corrector(self.config, self.index, lambda: gazetteer, "editor", datetime.now(UTC))
+
+    def _with_empty_index(self) -> Config:
+        return self.config.model_copy(update={"index": f"embedded:{self.folder / uuid4().hex}"})
+
+
+@contextmanager
+def open_history(
+    parent: Path, outlet: ChangingOutlet, address: str = "", files: Path | None = None
+) -> Iterator[History]:
+    """address: of an empty index on a server. By default, the index is embedded. files: to start with."""
+    with TemporaryDirectory(dir=parent) as name, time_machine.travel(START) as clock:
+        folder = Path(name)
+        if files:
+            shutil.copytree(files, folder, dirs_exist_ok=True)
+        folders = {"archive_dir": folder / "archive", "digest_dir": folder / "digests"}
+        settings = {"index": address or f"embedded:{folder / 'index'}", "spider_modules": (), **folders}
+        config = Config.load().model_copy(update=settings)
+        with closing(open_index(config.index)) as index, inline_crawl.inline_workers(config):
+            if not files:
+                add_watch(index, Watch("quay", "site:quay", ("feed",), START))
+            yield History(config, index, clock, outlet)
+
+
+def _assert_same_stories(before: list[Story], after: list[Story], source: str, ignored_mark: str = "") -> None:
+    def summarise(story: Story) -> tuple[Any, ...]:
+        marks = tuple(mark for mark in story_marks(story) if mark != ignored_mark)
+        return story.title, story.id[:8], story.canonical_url, marks, story.text_hash[:8]
+
+    old, new = set(map(summarise, before)), set(map(summarise, after))
+    assert old == new, f"{source} gives {new - old} instead of {old - new}"
