@@ -54,6 +54,7 @@ class QueryPart:
     must: whether partial matches need it too.
     score: what it adds to a partial match.
     people: if the part is a name, the ids with which its people may be tagged. tagged: matches by those tags alone.
+    is_name: it is the name of a person, known or not, or of a show.
     """
 
     label: str
@@ -63,11 +64,7 @@ class QueryPart:
     score: float = ranking.HAS_WORD
     people: tuple[str, ...] = ()
     tagged: Node | None = None
-
-    @property
-    def is_name(self) -> bool:
-        """Whether it is the name of a person, known or not, or of a show."""
-        return self.score == ranking.HAS_PERSON
+    is_name: bool = False
 
 
 def interpret_query(
@@ -286,14 +283,16 @@ class _Interpreter:
     def _name_part(self, match: NameMatch, is_about: bool) -> QueryPart:
         node = self._match_people(match, is_about)
         if not match.people or match.kind == "show":
-            return QueryPart(match.text, node, score=ranking.HAS_PERSON)
+            return QueryPart(match.text, node, score=ranking.HAS_PERSON, is_name=True)
         loose = self._match_people(match, False, is_any=True) if is_about or match.kind == "couple" else node
         who = (match.text,) if match.kind == "group" else tuple(map(self.names.name, match.people))
         label = match.meant or (" and " if match.kind == "couple" else " or ").join(who)
         ids = [self.names.ids(slug) for slug in match.people]
         tags = [any_of(Exact("celebrity", person_id) for person_id in person_ids) for person_ids in ids]
         tagged = all_of(*tags) if match.kind == "couple" else any_of(tags)
-        return QueryPart(label, node, loose, score=ranking.HAS_PERSON, people=tuple(chain(*ids)), tagged=tagged)
+        return QueryPart(
+            label, node, loose, score=ranking.HAS_PERSON, people=tuple(chain(*ids)), tagged=tagged, is_name=True
+        )
 
     def _match_people(self, match: NameMatch, is_about: bool, *, is_any: bool = False) -> Node:
         if match.kind == "show":
