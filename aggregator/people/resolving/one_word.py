@@ -43,6 +43,8 @@ def find_doubt(
     is_well_known = meaning.fame >= WELL_KNOWN_FAME and BAND not in occupations
     if _may_be_ordinary_word(passage, hit, meaning) and not _is_used_as_name(story, passage, hit, is_well_known):
         return ORDINARY_WORD
+    if _may_be_emphasis(passage, hit, meaning) and not story.listed_with(passage, hit):
+        return ORDINARY_WORD
     if is_shared and story.is_grave:
         return TOO_WEAK
     return None
@@ -134,6 +136,18 @@ def _may_be_ordinary_word(passage: StoryPassage, hit: NameHit, meaning: Meaning)
     if meaning.fame >= HOUSEHOLD_FAME:  # only a frequent word is more likely than a household name
         return _VOCABULARY.is_ordinary(hit.name) and IN_TITLE not in meaning.needs
     return is_dictionary_word(hit.name)
+
+
+def _may_be_emphasis(passage: StoryPassage, hit: NameHit, meaning: Meaning) -> bool:
+    """Whether it is an English word in capitals ("fell TWICE"), and no word beside it makes it a name."""
+    is_in_capitals = passage.text.original_text(hit.start, hit.end).isupper() and passage.style != "caps"
+    if passage.rules.LANGUAGE != "en" or not is_in_capitals or not _VOCABULARY.is_ordinary(hit.name):
+        return False
+    before, after = passage.word_before(hit.start), passage.word_after(hit.end)
+    previous_word = passage.text.words[slice(*before)] if passage.gap(before[1], hit.start) == " " else ""
+    next_word = passage.text.words[slice(*after)] if passage.gap(hit.end, after[0]) == " " else ""
+    topic_words = {word for need in meaning.needs for word in passage.rules.TOPICS.get(need, ())}
+    return previous_word != "group" and next_word not in topic_words and next_word not in passage.rules.PERSON_VERBS
 
 
 def _is_used_as_name(story: StoryState, passage: StoryPassage, hit: NameHit, is_well_known: bool) -> bool:

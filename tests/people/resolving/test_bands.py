@@ -63,3 +63,18 @@ def test_looking_up_a_band_returns_its_members_too() -> None:
     assert [person.id for person in GAZETTEER.find("quarrymoors")] == ["quarrymoors", "al-fenn", "bo-tarn"]
     assert GAZETTEER.members("quarrymoors") == set(MEMBERS)
     assert GAZETTEER.members("al-fenn") == set()
+
+
+@pytest.mark.parametrize(
+    ("text", "is_band"),
+    [
+        ("The singer forgot the words of her song AGAIN before the concert.", False),
+        ("The prizes for best album and best song went to the same singer.\nJo Pell - AGAIN\nEd Rook", False),
+        ("The singer fell ill during an AGAIN concert on the tour.", True),
+        ("On Monday the girl group AGAIN left for a tour with a new album.", True),
+        ("On Monday AGAIN announced a tour and a new album.", True),
+    ],
+)
+def test_an_ordinary_word_in_capitals_needs_evidence_beside_it(text: str, is_band: bool) -> None:
+    tagger = Tagger(Gazetteer.of([make_entry("AGAIN", occupations=("band",), needs=frozenset({"music"}))]))
+    assert bool(tagger.tag("A night of music", text).people) is is_band
