@@ -11,7 +11,7 @@ from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.nodes import Exact, ExactField, Node, Not, Phrase, TextField, Words, any_of
 from aggregator.query.states import COPY, STATES
-from aggregator.query.unknown_names import describe_unknown_name, match_unknown_name
+from aggregator.query.unknown_names import describe_unknown_name, match_about_unknown_name, match_unknown_name
 
 TEXT_FIELDS: tuple[TextField, ...] = ("title", "body")
 PERSON_FIELDS = ("celebrity", "about", "with")
@@ -116,7 +116,8 @@ def _resolve_person(field: ExactField, name: str, lookup: Lookup) -> ResolvedVal
     if ids:
         return _any_value(field, ids)
     suggestions = lookup.nearest(name) if lookup.nearest else ()
-    return ResolvedValue(match_unknown_name(name), 1 + len(name.split()), describe_unknown_name(name, suggestions))
+    node = match_about_unknown_name(name) if field == "about" else match_unknown_name(name)
+    return ResolvedValue(node, 1 + len(name.split()), describe_unknown_name(name, suggestions))
 
 
 def _resolve_outlet(name: str, lookup: Lookup) -> ResolvedValue:

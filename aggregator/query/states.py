@@ -6,6 +6,7 @@ from typing import get_args
 from aggregator.model import ClaimStatus, Story
 from aggregator.query.analysis import normalize_name
 from aggregator.query.parties import party_terms
+from aggregator.query.unknown_names import subject_term
 from aggregator.revisions.marks import MARKS, story_marks
 
 COPY = "copy"  # not indexed as a state: backends use `duplicate_of`, which is updated separately
@@ -33,7 +34,7 @@ def derived_keywords(story: Story) -> dict[str, list[str]]:
 
 
 def story_states(story: Story) -> Iterator[str]:
-    """Yield the story's values of STATES, except COPY; also HIDDEN, DATE_ONLY and each `removal_term`."""
+    """Yield the story's values of STATES, except COPY; also HIDDEN, DATE_ONLY, `removal_term`, `subject_term`."""
     if story.revision > 1:
         yield "updated"
     yield from story_marks(story)
@@ -49,6 +50,7 @@ def story_states(story: Story) -> Iterator[str]:
     for correction in story.corrections:
         if correction.kind == "remove-person" and correction.value:
             yield removal_term(correction.value)
+    yield from (subject_term(person.name) for person in story.names if person.role == "about")
 
 
 def removal_term(person: str) -> str:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from aggregator.query.analysis import normalize_name
 from aggregator.query.nodes import And, Best, Constant, Exact, Node, Or, Phrase, Preferring, Weighted, Words
 
 MAX_NAME_WORDS = 6
@@ -16,6 +17,21 @@ def is_full_name(text: str) -> bool:
 def match_unknown_name(name: str) -> Node:
     """The stories that print a name."""
     return Or((Exact("name", name), Phrase(name) if " " in name else Words(name)))
+
+
+def match_about_unknown_name(name: str) -> Node:
+    """Those stories of `match_unknown_name` that are about the person, with the same scores."""
+    return And((match_unknown_name(name), Constant(match_subject(name), 0)))
+
+
+def match_subject(name: str) -> Node:
+    """The stories in which a name has the role "about". A headline also counts if the tagger has missed the name."""
+    return Or((Exact("is", subject_term(name)), Phrase(name, field="title", is_exact=True)))
+
+
+def subject_term(name: str) -> str:
+    """The value of `is` for the stories that are about somebody with this name."""
+    return f"about:{normalize_name(name)}"
 
 
 def find_unknown_names(node: Node) -> tuple[str, ...]:

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.query.analysis import stems
 from aggregator.query.keywords import PLAIN_FIELDS
-from aggregator.query.nodes import And, Between, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
+from aggregator.query.nodes import And, Between, Constant, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from aggregator.search.instructions import find_instructions
 from aggregator.search.meaning import Chip
 from aggregator.text.days import Clock
@@ -49,6 +49,8 @@ class QueryDescriber:
 
     def _pieces(self, node: Node, chips: Sequence[Chip]) -> list[Piece]:
         match node:
+            case And((Or((Exact("name", name), _)), Constant())):  # from `match_about_unknown_name`
+                return [("about", f"“{name}”")]
             case And(parts):
                 return _merge([piece for part in parts for piece in self._pieces(part, chips)], " and ")
             case Or(parts):

@@ -192,7 +192,7 @@ def test_operators_are_distinguished_from_plain_words(text: str, node: Node) -> 
             Or((Exact("name", "Nobody Known"), Phrase("Nobody Known"))),
             "No celebrity called 'Nobody Known' is known",
         ),
-        ("about:nobody", Or((Exact("name", "nobody"), Words("nobody"))), "check the spelling"),
+        ("celebrity:nobody", Or((Exact("name", "nobody"), Words("nobody"))), "check the spelling"),
         ("the", Everything(), "all stories are shown"),
         ("***", Everything(), "all stories are shown"),
         ('""', Everything(), "all stories are shown"),

@@ -19,7 +19,7 @@ from aggregator.model import Story, from_json
 
 T = TypeVar("T")
 
-SCHEMA = 9  # increase it whenever a table or the meaning of a stored value changes
+SCHEMA = 10  # increase it whenever a table or the meaning of a stored value changes
 DATABASE_FILE = "record.sqlite"
 BUSY_TIMEOUT_S = 60  # how long a write waits for another process; a batch of 500 stories takes 0.1 s
 _BUSY_RETRY_S = 0.01
@@ -66,8 +66,14 @@ INSERT INTO fulltext VALUES ('', 0);
 _FROM_SCHEMA_6 = f"""
 REPLACE INTO register (kind, key, value) VALUES ('{retag_queue.KIND}', '{retag_queue.UPGRADE}', '{{}}');
 """
-# The full-text index lacks only the keyword of the stories that have a date but no time.
-_FROM_SCHEMA_8 = f"""{_FROM_SCHEMA_6}
+# The full-text index lacks only each `subject_term`. Most subjects are in the headline, and are found without it.
+_FROM_SCHEMA_9 = f"""{_FROM_SCHEMA_6}
+INSERT INTO changes (row) SELECT DISTINCT row FROM stories, json_each(story, '$.names')
+WHERE json_extract(value, '$.role') = 'about'
+    AND NOT instr(' ' || json_extract(story, '$.title') || ' ', ' ' || json_extract(value, '$.name') || ' ');
+"""
+# It also lacks the keyword of the stories that have a date but no time.
+_FROM_SCHEMA_8 = f"""{_FROM_SCHEMA_9}
 INSERT INTO changes (row) SELECT row FROM stories WHERE instr(story, '"published_precision":"day"');
 """
 _FROM_SCHEMA_4 = f"ALTER TABLE stories ADD COLUMN thread TEXT; {_THREAD_TABLES} {_FROM_SCHEMA_6}"
@@ -82,6 +88,7 @@ _UPGRADES = {
     6: _FROM_SCHEMA_6,
     7: _FROM_SCHEMA_6,
     8: _FROM_SCHEMA_8,
+    9: _FROM_SCHEMA_9,
 }
 
 
