@@ -7,14 +7,15 @@ Exits with status 1 if a result misses its floor.
 import re
 import subprocess
 import sys
+from pathlib import Path
 
 from benchmarks import labelled
 from benchmarks.results import Results
 
 
-def main() -> None:
+def run_scorer(scorer_file: Path, section: str) -> None:
     """Pass the arguments on to the scorer, and compare each share of right answers with its floor."""
-    command = [sys.executable, str(labelled.locate("known-items", "evaluate.py")), *sys.argv[1:]]
+    command = [sys.executable, str(scorer_file), *sys.argv[1:]]
     scorer = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
     details, _, summary = scorer.stdout.rstrip().rpartition("\n")
     print(details)
@@ -24,7 +25,12 @@ def main() -> None:
     results = Results()
     for name, right, tried in scores:
         results.record(f"{name} {right} of {tried}", **{name: int(right) / int(tried), f"{name}_right": int(right)})
-    results.check_floors("known_items")
+    results.check_floors(section)
+
+
+def main() -> None:
+    """Run the benchmark."""
+    run_scorer(labelled.locate("known-items", "evaluate.py"), "known_items")
 
 
 if __name__ == "__main__":
