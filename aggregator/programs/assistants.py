@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Final, ParamSpec
+from typing import TYPE_CHECKING, Any, Final, Literal, ParamSpec
 
 from aggregator.clusters.citations import CitationGroup
 from aggregator.clusters.coverage import analyse_coverage
@@ -39,15 +39,27 @@ class AssistantTools:
         self._index = index
 
     def search(
-        self, query: str = "", celebrity: str = "", since: str = "", until: str = "", limit: int = 10
+        self,
+        query: str = "",
+        celebrity: str = "",
+        since: str = "",
+        until: str = "",
+        limit: int = 10,
+        sort: Literal["relevance", "newest"] | None = None,
     ) -> dict[str, Any]:
         """Search celebrity news. query: words, "phrases", AND, OR, NOT. celebrity: a name or nickname.
 
         since, until: "yesterday", "2 weeks ago" or 2026-11-05. limit: at most 50 stories.
+        sort: "relevance" puts the celebrity's own news before passing mentions. It is the default only with a query.
         """
         names = (celebrity,) if celebrity else ()
         stories = self._index.search(
-            query, celebrity=names, since=since or None, until=until or None, limit=max(1, min(limit, MAX_STORIES))
+            query,
+            celebrity=names,
+            since=since or None,
+            until=until or None,
+            sort=sort,
+            limit=max(1, min(limit, MAX_STORIES)),
         )
         return _response(total=stories.total, notes=list(stories.notes), stories=self._describe(stories))
 

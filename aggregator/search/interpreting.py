@@ -41,7 +41,6 @@ IsIndexed = Callable[..., bool]
 FindCorrections = Callable[[str], Sequence[str]]
 # These words add to the score, but a story need not have them.
 _OPTIONAL_WORDS = english.FUNCTION_WORDS | {"get", "gets", "getting", "got", "v", "versus", "vs"}
-_RECENCY = "how new it is"
 _HEADLINE = "the phrase is in the headline"
 
 
@@ -106,7 +105,7 @@ def interpret_without_words(parsed: ParsedQuery, now: datetime) -> Interpretatio
 
 
 def _prefer_recent(now: datetime) -> list[tuple[str, Node]]:
-    return [(_RECENCY, node) for node in ranking.prefer_recent(now)]
+    return [(ranking.RECENCY_LABEL, node) for node in ranking.prefer_recent(now)]
 
 
 def _prefer_quoted(node: Node) -> Iterator[tuple[str, Node]]:

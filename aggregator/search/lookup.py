@@ -10,7 +10,13 @@ from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.query.fields import Lookup, Period, normalize_value, resolve_value
 from aggregator.query.nodes import Between, Exact, ExactField, Node, all_of, any_of
-from aggregator.query.unknown_names import describe_unknown_name, find_unknown_names, is_full_name, match_unknown_name
+from aggregator.query.unknown_names import (
+    describe_unknown_name,
+    find_unknown_names,
+    is_full_name,
+    match_about_unknown_name,
+    match_unknown_name,
+)
 from aggregator.search.descriptions import QueryDescriber
 from aggregator.search.names import NameRecogniser
 from aggregator.search.sites import find_authors, find_sites, is_site_name, load_outlets, load_site_names
@@ -56,15 +62,19 @@ def build_describer(clock: Clock, person: Callable[[str], str], index: Index) ->
     return QueryDescriber(clock, person, lambda site: names.get(site, site), outlet_name)
 
 
-def match_name(name: str, gazetteer: Gazetteer, index: Index) -> Node | None:
+def match_name(name: str, gazetteer: Gazetteer, index: Index, *, is_about: bool = False) -> Node | None:
     """A query for the stories that name the people whom a name means. With several names, a story must have all.
 
     A name that is not in the gazetteer matches the stories that print it. None if no story does.
+    is_about: leave out the stories that only mention them.
     """
+    field: ExactField = "about" if is_about else "celebrity"
     if id_groups := resolve_names(name, gazetteer):
-        return all_of(*(any_of(Exact("celebrity", slug) for slug in ids) for ids in id_groups))
+        return all_of(*(any_of(Exact(field, slug) for slug in ids) for ids in id_groups))
     printed = match_unknown_name(" ".join(name.split())) if is_full_name(name) else Exact("name", name)
-    return printed if index.search(Search(printed, limit=0)).total else None
+    if not index.search(Search(printed, limit=0)).total:
+        return None
+    return match_about_unknown_name(" ".join(name.split())) if is_about else printed
 
 
 def describe_unknown_names(query: Node, gazetteer: Callable[[], Gazetteer]) -> tuple[str, ...]:

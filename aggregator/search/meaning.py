@@ -45,6 +45,7 @@ class Interpretation:
     prefers_current: important and recent events rank higher.
     unknown_names: plain words that were taken for the full name of somebody who is not in the gazetteer.
     phrase: the whole query, if it is one quoted phrase or headlines print it as one. It can be followed like a person.
+    unlisted: everybody outside the gazetteer whom the words, the fields or the filters ask for.
     """
 
     node: Node
@@ -57,3 +58,4 @@ class Interpretation:
     prefers_current: bool = False
     unknown_names: tuple[str, ...] = ()
     phrase: str = ""
+    unlisted: tuple[str, ...] = ()

@@ -65,7 +65,7 @@ def _without(node: Node, dropped: Collection[str]) -> Node | None:
             return any_of(remaining) if ALL in dropped or len(remaining) == 1 else replace(node, parts=remaining)
         case Preferring(part, bonuses):
             inner = _without(part, dropped)
-            return Preferring(inner, bonuses) if inner else None
+            return Preferring(inner, bonuses) if inner and inner != Everything() else None
         case Phrase(text, _, field) if PHRASES in dropped:
             return _without(Words(text, field), dropped)
         case Words(text, field) if ALL in dropped and (words := [word for word in text.split() if stems(word)]):

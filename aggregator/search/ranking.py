@@ -36,6 +36,7 @@ from aggregator.search.topics import AMBIGUOUS, LOOSE, Synonym, look_up_synonyms
 NAMED = 1.0  # the story names a person in the query
 ABOUT = 6.0  # the story is about them
 MOST_SALIENT = 8.0  # the story is about nobody else
+SUBJECT = ABOUT + MOST_SALIENT  # in place of both, where the salience is not looked up
 SYNONYM_WEIGHT = 0.6  # factor for another word of the same topic
 PRINTED_NAME_WEIGHT = 0.3  # factor for a printed name, which also finds stories in which nobody is tagged
 HAS_PERSON, HAS_WORD = 12.0, 6.0  # for each part of a query that a story has, if no story has all parts
@@ -52,6 +53,7 @@ MAX_WEIGHTED_GROUP = 4  # in larger groups, the salience of each member is ignor
 MAX_WEIGHTED_LIST = 20  # and in longer lists, because it takes ten clauses a person
 MIN_FUZZY_CHARS = 5  # shorter words are never treated as misspelt
 PHOTO = "photo"
+RECENCY_LABEL = "how new it is"  # in the explanation of a score
 
 
 def match_person(ids: Sequence[str], names: Sequence[str], *, is_about: bool = False, weighs: bool = True) -> Node:

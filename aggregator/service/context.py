@@ -141,9 +141,9 @@ class AppContext:
         """A query for the stories that name a person."""
         return any_of(Exact("celebrity", slug) for slug in self.gazetteer.ids(person.id))
 
-    def name_query(self, name: str) -> Node:
+    def name_query(self, name: str, *, is_about: bool = False) -> Node:
         """A query for the stories that name whoever is meant by this name. Raises UnknownPerson."""
-        query = lookup.match_name(name, self.gazetteer, self.index)
+        query = lookup.match_name(name, self.gazetteer, self.index, is_about=is_about)
         if query is None:
             raise self.unknown_person(name)
         return query

@@ -1,9 +1,11 @@
 """Highlighting matches and choosing excerpts."""
 
+import random
+
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.index.highlight import END, EXCERPT_CHARS, MAX_EXCERPTS, START, highlight
+from aggregator.index.highlight import END, EXCERPT_CHARS, MAX_EXCERPTS, START, highlight, highlight_sentence
 from aggregator.model import Mention
 from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from tests.support.effort import measure_effort
@@ -115,3 +117,15 @@ def test_a_text_that_consists_only_of_matches_is_highlighted_quickly() -> None:
     assert title == "Zora"
     assert len(excerpts) == 3
     assert measure_effort(lambda: highlight(text, query)) < 25  # measured: 3
+
+
+def test_the_sentence_with_a_name_always_has_the_name_and_fits() -> None:
+    rng = random.Random(1)
+    for _ in range(300):
+        before, after = (
+            "".join(rng.choices(["word ", "x" * 50, ". So ", "\n", START], k=rng.randrange(30))) for _ in range(2)
+        )
+        max_chars = rng.randrange(20, 200)
+        sentence = highlight_sentence(f"{before} Ida Umber {after}", [(len(before) + 1, len(before) + 10)], max_chars)
+        assert sentence.count(START) == sentence.count(f"{START}Ida Umber{END}") == 1
+        assert len(sentence) <= max_chars

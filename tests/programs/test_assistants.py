@@ -39,6 +39,9 @@ def test_an_assistant_searches_and_follows_an_event_to_its_sources(demo: Path) -
     async def check(client: Any) -> None:
         results = (await client.call_tool("search", {"celebrity": "Dessie Quill", "limit": 3})).structured_content
         assert len(results["stories"]) == 3 < results["total"]
+        ranked = await client.call_tool("search", {"celebrity": "Dessie Quill", "sort": "relevance"})
+        typed = await client.call_tool("search", {"query": "Odessa Quill"})
+        assert ranked.structured_content["stories"] == typed.structured_content["stories"]
         events = [
             (await client.call_tool("event", {"id": story["event"]})).structured_content for story in results["stories"]
         ]

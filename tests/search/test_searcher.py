@@ -31,7 +31,7 @@ from tests.support.stories import day
         ("stories about zora quill NOT milo vance", "film split"),
         ("NOT zora quill", "fire storm other milo"),
         ("storm", "storm fire"),
-        ("celebrity:zora quill", "film both seen split"),
+        ("celebrity:zora quill", "film both split seen"),
         ("about:zora quill ober", "film both split"),
         ("unheard of", ""),
     ],

@@ -17,6 +17,12 @@ Celebrities = Annotated[
         autocompletion=complete_celebrity,
     ),
 ]
+Subjects = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--about", metavar="NAME", help="Like --celebrity, without passing mentions.", autocompletion=complete_celebrity
+    ),
+]
 PersonName = Annotated[
     list[str],
     typer.Argument(metavar="NAME", help="The person's name, alias or id.", autocompletion=complete_celebrity),

@@ -26,6 +26,7 @@ class Selection:
     since: str | None = None
     until: str | None = None
     happenings: Sequence[str] = ()
+    subjects: Sequence[str] = ()
 
     def to_query(self, names: PersonLookup, clock: Clock, index: Index) -> Node:
         """One query that combines all filters. Raises UnknownPerson, BadInput.
@@ -33,6 +34,7 @@ class Selection:
         A celebrity who is not in the gazetteer matches the stories that print that name, with a message on stderr.
         """
         filters = [_celebrity_filter(name, names, index) for name in self.celebrities]
+        filters += [_celebrity_filter(name, names, index, is_about=True) for name in self.subjects]
         filters += search_lookup.build_filters(
             {"site": self.sites, "author": self.authors, "language": self.languages, "happening": self.happenings},
             index,
@@ -45,6 +47,7 @@ class Selection:
         """The filters as a phrase for the user. Empty if there are none."""
         values = {
             "celebrity": " and ".join(self.celebrities),
+            "about": " and ".join(self.subjects),
             "site": " or ".join(self.sites),
             "author": " or ".join(self.authors),
             "language": " or ".join(self.languages),
@@ -87,8 +90,8 @@ def parse_date_range(since: str | None, until: str | None, clock: Clock) -> Betw
     return search_lookup.parse_time_range(since, until, clock, "--")
 
 
-def _celebrity_filter(name: str, names: PersonLookup, index: Index) -> Node:
-    query = search_lookup.match_name(name, names.gazetteer, index)
+def _celebrity_filter(name: str, names: PersonLookup, index: Index, *, is_about: bool = False) -> Node:
+    query = search_lookup.match_name(name, names.gazetteer, index, is_about=is_about)
     if query is None:
         raise names.unknown_name_error(name)
     if query == Exact("name", name):

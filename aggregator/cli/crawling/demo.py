@@ -31,7 +31,7 @@ COUPLE = "Marlessa"
 NEXT_STEPS = """
 cd {folder}
 {program} search split --facets
-{program} search --celebrity {couple}
+{program} search --celebrity {couple} --sort relevance
 {program} search '"private ceremony" OR wedding' --sort newest
 {program} digest                    # write yesterday's digest to var/digests
 {program} serve                     # browse the stories on the web
@@ -124,8 +124,8 @@ def _cache_images() -> None:
 
 
 def _run_examples(console: Console, yesterday: str) -> None:
-    console.rule(f'aggregator search --celebrity "{CELEBRITY}" --limit 5', align="left")
-    search_stories(celebrities=[CELEBRITY], limit=5)
+    console.rule(f'aggregator search --celebrity "{CELEBRITY}" --sort relevance --limit 5', align="left")
+    search_stories(celebrities=[CELEBRITY], sort="relevance", limit=5)
     console.rule("aggregator clusters list --limit 5", align="left")
     list_events(limit=5)
     console.rule(f"aggregator digest --date {yesterday}", align="left")

@@ -24,6 +24,7 @@ from aggregator.model import Story
 from aggregator.revisions.marks import Mark, story_marks
 from aggregator.search import SearchResult
 from aggregator.search.analytics.coverage_counts import describe_other_coverage
+from aggregator.search.appearances import show_appearances
 from aggregator.search.explanations import Reasons
 from aggregator.search.nearest import NearMatches
 from aggregator.text.days import Clock
@@ -51,18 +52,21 @@ def print_results(
     reasons: the components of each story's score, by story id. outlets: outlet names, by site.
     """
     console = stdout_console()
+    result, roles = show_appearances(result)
     first_partial = next((hit for hit in result.response.hits if hit.story.id in result.partial_ids), None)
     for hit in result.response.hits:
         story = hit.story
         if hit is first_partial:
             console.print(Text("Partial matches\n", "bold underline"))
         console.print(highlight_matches(hit.title or story.title, "bold"))
-        for line in _hit_lines(hit, outlets.get(story.site, story.site), clock):
+        for line in _hit_lines(hit, outlets.get(story.site, story.site), clock, roles.get(story.id) == "mention"):
             print_indented(console, line)
         event = result.events.get(story.cluster or "")
         if event and (other_coverage := describe_other_coverage(event)):
             command = f"aggregator search cluster:{sanitize(event.cluster)}"
             print_indented(console, Text(f"and {other_coverage}: {command}", "green"))
+        if event and event.stories > event.sites > 1:
+            print_indented(console, Text(f"+{event.stories - 1:,} stories in all", "green"))
         if components := reasons.get(story.id):
             breakdown = ", ".join(f"{sanitize(name)} {score:g}" for name, score in components)
             print_indented(console, Text(f"score {hit.score:.4g}: {breakdown}", "dim"))
@@ -107,9 +111,9 @@ def highlight_matches(text: str, style: str = "") -> Text:
     return highlighted
 
 
-def _hit_lines(hit: Hit, outlet: str, clock: Clock) -> Iterator[Text]:
+def _hit_lines(hit: Hit, outlet: str, clock: Clock, is_mention: bool) -> Iterator[Text]:
     story = hit.story
-    yield _metadata_line(story, outlet, clock)
+    yield _metadata_line(story, outlet, clock).append(" · passing mention" if is_mention else "", "not dim bold")
     if story.people:
         yield _people_line(story)
     for excerpt in hit.excerpts:

@@ -1,6 +1,7 @@
 """`aggregator search`."""
 
 import re
+import sys
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Annotated, Any, Literal, get_args
@@ -10,7 +11,16 @@ from typer.core import TyperCommand, TyperOption
 
 from aggregator.cli.arguments.excluded_terms import mark_excluded_terms, split_attached_filters
 from aggregator.cli.arguments.names import PersonLookup
-from aggregator.cli.arguments.options import Authors, Celebrities, IndexAddress, Languages, Since, Sites, Until
+from aggregator.cli.arguments.options import (
+    Authors,
+    Celebrities,
+    IndexAddress,
+    Languages,
+    Since,
+    Sites,
+    Subjects,
+    Until,
+)
 from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
 from aggregator.cli.arguments.selection import Selection, make_query_lookup, parse_date_range
 from aggregator.cli.stories.facets import format_facets
@@ -67,7 +77,9 @@ def search_stories(
     until: Until = None,
     sort: Annotated[
         Literal["relevance", "newest"] | None,
-        typer.Option(help="Sort order. Default: relevance, or newest if there is no query."),
+        typer.Option(
+            help="Sort order. Default: relevance, or newest if there is no query, except for a person on a terminal."
+        ),
     ] = None,
     facets: Annotated[
         bool, typer.Option("--facets", help="Also count the matches by celebrity, site, author and other fields.")
@@ -113,6 +125,7 @@ def search_stories(
             "--happening", metavar="KIND", help=f"Only stories on this topic: {', '.join(HAPPENINGS)}. Can be repeated."
         ),
     ] = None,
+    subjects: Subjects = None,
 ) -> None:
     """Search the indexed stories.
 
@@ -138,9 +151,10 @@ def search_stories(
     words, attached_sites, attached_names = split_attached_filters(words or (), config)
     sites, celebrities = [*(sites or ()), *attached_sites], [*(celebrities or ()), *attached_names]
     query = " ".join(words)
-    default_sort: Literal["relevance", "newest"] = "relevance" if query.strip() or queries_file else "newest"
+    is_for_reader = output_format == "table" and sys.stdout.isatty()
+    is_ranked = query.strip() or queries_file or (is_for_reader and (celebrities or subjects))
     search = Search(
-        sort=sort or default_sort,
+        sort=sort or ("relevance" if is_ranked else "newest"),
         limit=limit,
         after=page_after,
         deduplicated=not all_copies,
@@ -151,7 +165,9 @@ def search_stories(
         _search_batch(config, queries_file, stories_file, search)
         return
     clock, names = Clock.of(config.timezone), PersonLookup(config)
-    selection = Selection(celebrities, sites, authors or (), languages or (), since, until, happenings or ())
+    selection = Selection(
+        celebrities, sites, authors or (), languages or (), since, until, happenings or (), subjects or ()
+    )
     is_row_format = output_format in ("jsonl", "csv")
     with open_project_index(config) as index:
         searcher = Searcher(index, lambda: names.gazetteer, make_query_lookup(names, clock, index), clock.now)
@@ -232,6 +248,9 @@ def _print_result(
     outlets: Mapping[str, str],
 ) -> None:
     if output_format == "table":
+        has_people = result.person_ids or result.interpretation.unlisted
+        if has_people and result.search.sort == "newest" and result.response.total > 1:
+            print_message("note: Newest first. Use --sort relevance to see the person's own news first.")
         print_results(result, clock, names, reasons, outlets)
         return
     if output_format == "json":

@@ -11,6 +11,7 @@ from urllib.parse import quote
 from fastapi import APIRouter, Path, Query, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
+from aggregator.digest.excerpt import MAX_SHARE
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.people.describe import describe_tagged
 from aggregator.people.gazetteer.entry import Group
@@ -18,6 +19,7 @@ from aggregator.ranking.people import PersonThread
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.search import SearchResult
 from aggregator.search.analytics.timeline import count_over_time
+from aggregator.search.appearances import show_appearances
 from aggregator.service.context import AppContext
 from aggregator.web.exports import MAX_EXPORTED_STORIES
 from aggregator.web.html import editions, events, reports
@@ -60,11 +62,16 @@ def search_page(
     params: Annotated[PagedSearchParams, Query()], context: CurrentContext, reader: CurrentReader
 ) -> Response:
     """Search results. The URL holds the complete search."""
+    if params.celebrity or params.about:
+        params = params.model_copy(update={"sort": params.sort or "relevance"})
     result = run_search(params, context, limit=RESULTS_PER_PAGE, after=params.after, facets=lookup.FACETS)
+    result, roles = show_appearances(result, MAX_SHARE)
+    unlisted = result.interpretation.unlisted
+    subjects = [*(id for id in result.person_ids if id not in context.gazetteer.merged), *unlisted]
     counted = result.counted
     facets = {"claim": lookup.claim_counts(context, counted)} | lookup.facet_counts(context, counted.response)
     page = serialize_results(result, facets, meaning=context.describe_query(result))
-    result_cards = cards.story_cards(context, page.stories, is_by_event=params.granularity == "event")
+    result_cards = cards.story_cards(context, page.stories, is_by_event=params.granularity == "event", roles=roles)
     people = [person for name in page.people for person in name.people][:MAX_QUERY_PEOPLE]
     similar_people = () if people or page.total else context.similar_people(params.q, MAX_QUERY_PEOPLE)
     return render_page(
@@ -79,6 +86,8 @@ def search_page(
         search_key=followed.search_key(params),
         watch_query=_watch_query(params, result),
         phrase=result.interpretation.phrase,
+        unlisted=unlisted[:MAX_QUERY_PEOPLE],
+        without_mentions=params.url("/search", **params.only_about(subjects)) if "mention" in roles.values() else "",
         chips=_filter_chips(params, context),
         recognised=[name for name in page.people if name.used],
         people=lookup.disambiguate_names(context, people),
@@ -279,7 +288,7 @@ def _watch_query(params: SearchParams, result: SearchResult) -> str:
 def _filter_chips(params: SearchParams, context: AppContext) -> list[tuple[str, str, str]]:
     """For each active filter: its field, its display value, and the URL of the search without it."""
     chips: list[tuple[str, str, str]] = []
-    for field in ("claim", *lookup.FACETS):
+    for field in ("claim", "about", *lookup.FACETS):
         for value in getattr(params, field):
             url = params.url("/search", **params.without(field, value))
             chips.append((field, lookup.display_value(context, field, value), url))

@@ -39,6 +39,8 @@ def people_page(
     def render(**values: Any) -> Response:
         proposals = newcomers.find_newcomers(context, MAX_NEWCOMERS)
         entered = {} if form["verdict"] else {name: form[name] for name in ("name", "aliases", "occupation")}
+        if request.method == "GET" and "done" not in request.query_params:
+            entered["name"] = request.query_params.get("name", "")[:MAX_NAME_CHARS]
         return render_form(
             "people",
             context,

@@ -1,7 +1,7 @@
 """Validates the query parameters of searches, and runs the search that they describe."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Annotated, Literal
 from urllib.parse import urlencode
@@ -64,6 +64,9 @@ class FilterParams(TimeRangeParams):
 
     celebrity: tuple[Text, ...] = Field(
         default=(), max_length=MAX_VALUES, description="A name, alias or id. The story must name all of them."
+    )
+    about: tuple[Text, ...] = Field(
+        default=(), max_length=MAX_VALUES, description="Like `celebrity`, without passing mentions."
     )
     site: tuple[Text, ...] = Field(default=(), max_length=MAX_VALUES, description="Where it was published.")
     author: tuple[Text, ...] = Field(default=(), max_length=MAX_VALUES, description="Who wrote it.")
@@ -128,6 +131,7 @@ class SearchParams(FilterParams):
     def query(self) -> str:
         """The query and the filters as one query string for a watch. A watch needs no time range."""
         filters = [f"celebrity:{_quote_value(name)}" for name in self.celebrity]
+        filters += [f"about:{_quote_value(name)}" for name in self.about]
         for field in FILTER_FIELDS:
             values = getattr(self, field)
             if any(values):
@@ -140,6 +144,13 @@ class SearchParams(FilterParams):
     def with_value(self, field: str, value: str) -> dict[str, tuple[str, ...]]:
         """The change for `url` that adds a value to a filter."""
         return {field: (*getattr(self, field), value)}
+
+    def only_about(self, people: Sequence[str]) -> dict[str, object]:
+        """The change for `url` that keeps only the stories about one of these people."""
+        if len(people) == 1:
+            return {"about": tuple(people)}
+        words = f"({self.q})" if _OR.search(self.q) else self.q
+        return {"q": f"{words} about:{_alternatives(tuple(people))}".strip()}
 
     def without(self, field: str, value: str) -> dict[str, tuple[str, ...]]:
         """The change for `url` that removes a value from a filter."""
@@ -163,6 +174,7 @@ class ApiSearchParams(PagedSearchParams, extra="forbid"):
 def filter_query(params: FilterParams, context: AppContext) -> Node:
     """The filters as a query. Raises BadInput, UnknownPerson."""
     nodes = [context.name_query(name) for name in params.celebrity if name.strip()]
+    nodes += [context.name_query(name, is_about=True) for name in params.about if name.strip()]
     values = {field: tuple(filter(None, getattr(params, field))) for field in FILTER_FIELDS}
     nodes += lookup.build_filters(values, context.index)
     if params.claim:

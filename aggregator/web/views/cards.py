@@ -1,11 +1,12 @@
 """Builds the cards that represent events and stories in the lists on the pages."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from types import MappingProxyType
 
 from aggregator.index import Search
-from aggregator.model import Person, Story
+from aggregator.model import Person, Role, Story
 from aggregator.query.nodes import Exact, any_of
 from aggregator.ranking.summary import MIN_INFORMATIVE_CHARS, Summary, choose_summary
 from aggregator.ranking.wording import stems
@@ -42,6 +43,7 @@ class EventCard:
     first: the outlet that had it first, if that is established.
     thread: the id of its thread, if it has one.
     links: to the other outlets; None if they were only counted.
+    role: that of the person who was searched for, if only the story's excerpts name them.
     """
 
     id: str
@@ -58,6 +60,7 @@ class EventCard:
     summary: CardSummary | None = None
     thread: str | None = None
     links: tuple[OutletLink, ...] | None = None
+    role: Role | None = None
 
     @property
     def excerpt(self) -> HighlightedText | None:
@@ -105,7 +108,11 @@ def event_cards(context: AppContext, events: Iterable[ClusterSummary]) -> tuple[
 
 
 def story_cards(
-    context: AppContext, stories: Iterable[StorySummary], *, is_by_event: bool = True
+    context: AppContext,
+    stories: Iterable[StorySummary],
+    *,
+    is_by_event: bool = True,
+    roles: Mapping[str, Role] = MappingProxyType({}),
 ) -> tuple[EventCard, ...]:
     """is_by_event: each story stands for its event, so a denial of it in the event replaces its own evidence."""
     stories = list(stories)
@@ -115,10 +122,11 @@ def story_cards(
     cards = []
     for story, stored in zip(stories, stored_stories, strict=True):
         has_others = is_by_event and (story.event is None or story.event.stories > 1)
+        prefers_summary = stored and story.id not in roles and _marks_only_names(story, stored)
         card = EventCard(
             id=story.cluster or story.id,
             path=f"/stories/{story.id}",
-            story=replace(story, excerpts=()) if stored and _marks_only_names(story, stored) else story,
+            story=replace(story, excerpts=()) if prefers_summary else story,
             outlet=context.site_name(story.site),
             other_outlets=story.event.sites - 1 if story.event else 0,
             when=story.published,
@@ -128,6 +136,7 @@ def story_cards(
             evidence=denials.get(story.cluster or "") or quote_story(context, story),
             summary=find_summary(context, stored, from_event=has_others) if stored else None,
             thread=stored.thread if stored else None,
+            role=roles.get(story.id),
         )
         cards.append(card)
     return tuple(cards)

@@ -82,7 +82,7 @@ def claim_counts(context: AppContext, result: SearchResult) -> tuple[FacetCount,
 def display_value(context: AppContext, field: str, value: str) -> str:
     """A filter value as readers see it, such as the name of a person, an outlet or a language."""
     match field:
-        case "celebrity":
+        case "celebrity" | "about":
             return context.person_name(value)
         case "cites":
             return context.outlet_name(value)

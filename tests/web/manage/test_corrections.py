@@ -204,6 +204,13 @@ def people_editor(index: Index, tmp_path: Path) -> FormUser:
     return user
 
 
+def test_the_results_for_an_unlisted_person_lead_to_the_filled_form(people_editor: FormUser) -> None:
+    (link,) = people_editor.open("/search?celebrity=Ida+Umber").xpath("//a[.='Add this person']/@href")
+    page = people_editor.press(people_editor.open(link), "Add the person")
+    assert people_editor.client.get("/celebrities/ida-umber").status_code == 200
+    assert not page.get_element_by_id("name").value
+
+
 def test_a_person_is_added_and_that_can_be_undone(people_editor: FormUser) -> None:
     form = people_editor.open("/corrections/people")
     page = people_editor.press(form, "Add the person", name="Mara  Quill", aliases="The Quill,", occupation="Singer")

@@ -1,0 +1,43 @@
+"""Lets the rules for tagged people work for somebody who is not in the gazetteer."""
+
+import re
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from aggregator.model import Field, Mention, Story, TaggedPerson
+from aggregator.people.resolving.roles import TITLE_WEIGHT
+from aggregator.people.spelling.fold import fold_story_text, key
+
+_PREFIX = "name:"  # no id of the gazetteer has a colon
+_FIRST_NAME = re.compile(r"\b[A-Z]\w+ $")  # before a surname, which is then a relative's
+
+
+def unlisted_id(name: str) -> str:
+    """A temporary id for whoever has this name. It is never stored."""
+    return _PREFIX + key(name)
+
+
+def tag_unlisted(story: Story, ids: Collection[str]) -> Story:
+    """The story with a tag and mentions for each `unlisted_id` among the ids whose name it prints."""
+    for person_id in sorted(id for id in ids if id.startswith(_PREFIX)):
+        name = person_id.removeprefix(_PREFIX)
+        stored = [person for person in story.names if key(person.name) == name]
+        salience = stored[0].salience if stored else 0.0
+        in_title = [*find_name(name, person_id, "title", story.title)]
+        if not in_title and salience > TITLE_WEIGHT:  # the tagger has found the surname there
+            surnames = find_name(name.rpartition(" ")[2], person_id, "title", story.title)
+            in_title = [found for found in surnames if not _FIRST_NAME.search(story.title, 0, found.start)]
+        if mentions := (*in_title, *find_name(name, person_id, "body", story.body)):
+            is_subject = in_title or any(person.role == "about" for person in stored)
+            tag = TaggedPerson(person_id, name, "about" if is_subject else "mention", salience)
+            others = tuple(person for person in story.names if person not in stored)
+            story = replace(story, people=(*story.people, tag), mentions=(*story.mentions, *mentions), names=others)
+    return story
+
+
+def find_name(name: str, person_id: str, field: Field, text: str) -> Iterator[Mention]:
+    """Where a text prints a name, whatever its case, accents and punctuation."""
+    folded, pattern = fold_story_text(text), " +".join(map(re.escape, key(name).split()))
+    for match in re.finditer(rf"\b{pattern}\b", folded.words) if pattern else ():
+        start, end = folded.span(*match.span())
+        yield Mention(person_id, field, start, end, text[start:end], "printed name", 1.0)

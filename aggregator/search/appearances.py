@@ -1,0 +1,48 @@
+"""Shows what a hit has to do with the people who were searched for, if its headline doesn't name them."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from math import inf
+
+from aggregator.index.highlight import highlight_sentence, marked_stems
+from aggregator.model import Field, Role, Story
+from aggregator.people.unlisted import find_name, tag_unlisted, unlisted_id
+from aggregator.query.analysis import stems
+from aggregator.search.searcher import SearchResult
+
+MAX_SENTENCE_CHARS = 300
+
+
+def show_appearances(result: SearchResult, max_share: float = inf) -> tuple[SearchResult, Mapping[str, Role]]:
+    """The result with the sentence that names the person as an excerpt, and the person's role by story id.
+
+    max_share: how much of a story's text the sentence may reveal.
+    """
+    meaning, hits = result.interpretation, list(result.response.hits)
+    ids = {*result.person_ids, *map(unlisted_id, meaning.unlisted)}
+    typed = [*meaning.unlisted, *(name for chip in meaning.names if chip.is_used for _, name in chip.people)]
+    roles: dict[str, Role] = {}
+    for position, hit in enumerate(hits if ids else ()):
+        story = tag_unlisted(hit.story, ids)
+        names = [person.name for person in story.people if person.id in ids] or typed
+        text, spans = _find_places(story, "body", ids, names)
+        if not spans or _find_places(story, "title", ids, names)[1]:
+            continue
+        roles[story.id] = "mention" if ids.isdisjoint(story.subject_ids) else "about"
+        sentence = highlight_sentence(text, spans, int(min(MAX_SENTENCE_CHARS, max_share * len(text.strip()))))
+        name_stems = {term.text for start, end in spans for term in stems(text[start:end])}
+        excerpts = [passage for passage in hit.excerpts[:1] if marked_stems(passage) - name_stems]  # for other words
+        if not any(marked_stems(passage) & name_stems for passage in excerpts):
+            excerpts.append(sentence)
+        hits[position] = replace(hit, excerpts=tuple(excerpts))
+    return replace(result, response=replace(result.response, hits=tuple(hits))), roles
+
+
+def _find_places(
+    story: Story, field: Field, ids: Collection[str], names: Collection[str]
+) -> tuple[str, list[tuple[int, int]]]:
+    """A text, and where it names the people. Captions have no mentions, so there the printed names count."""
+    text = story.title if field == "title" else f"{story.body}\n{story.extra_text}"
+    mentions = [mention for mention in story.mentions if mention.field == field and mention.person in ids]
+    mentions = mentions or [mention for name in names for mention in find_name(name, "", field, text)]
+    return text, [(mention.start, mention.end) for mention in mentions if 0 <= mention.start < mention.end <= len(text)]
