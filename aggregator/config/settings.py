@@ -3,6 +3,7 @@
 import importlib
 import json
 from collections.abc import Mapping
+from contextlib import suppress
 from ipaddress import ip_network
 from pathlib import Path
 from typing import Any, Literal, Self
@@ -225,7 +226,18 @@ class Config(BaseModel):
         paths = {name: base / getattr(self, name).expanduser() for name in ("archive_dir", "digest_dir", "people_file")}
         scheme, _, folder = self.index.partition(":")
         index = f"{scheme}:{base / Path(folder).expanduser()}" if scheme == "embedded" and folder else self.index
-        return self.model_copy(update={**paths, "index": index})
+        digest_to = tuple(_resolve_channel(channel, base) for channel in self.digest_to)
+        channels = {"digest_to": digest_to, "health_channel": _resolve_channel(self.health_channel, base)}
+        return self.model_copy(update={**paths, **channels, "index": index})
+
+
+def _resolve_channel(channel: str, base: Path) -> str:
+    """An absolute `file:` address keeps its spelling, under which its deliveries are recorded."""
+    kind, _, folder = channel.partition(":")
+    if kind == "file" and folder and not Path(folder).is_absolute():
+        with suppress(RuntimeError):  # an unknown ~user, which is reported when the channel is used
+            return f"file:{base / Path(folder).expanduser()}"
+    return channel
 
 
 def _parse_json(text: str, example: str) -> Any:
