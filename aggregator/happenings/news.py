@@ -44,8 +44,16 @@ def find_old_splits(stories: Sequence[Story]) -> set[str]:
 
 def happening_mentions(story: Story) -> tuple[HappeningMention, ...]:
     """Whose each of the story's happenings is, and whether it is the news."""
-    if not story.happenings:
-        return ()
+    mentions = _find_mentions(story) if story.happenings else ()
+    return tuple(replace(mention, is_passing=True) if is_look_back(story.title) else mention for mention in mentions)
+
+
+def is_look_back(title: str) -> bool:
+    """Whether a headline says that it retells the past, as with "On this day in 2009"."""
+    return section_pattern("grammar.txt", "look back").search(title.lower()) is not None
+
+
+def _find_mentions(story: Story) -> tuple[HappeningMention, ...]:
     if not has_classifier(story):
         headline = Headline.parse(story.title, title_mentions(story))
         return tuple(_read_by_rules(headline, story.happenings, story.happenings, frozenset(story.subject_ids)))

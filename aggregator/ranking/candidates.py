@@ -34,7 +34,8 @@ def estimate_weights(index: Index, query: Node, events: Sequence[ValueBucket]) -
     sites = {bucket.cluster: bucket.sites for bucket in index.top_clusters(query, MAX_BUCKETS)}
     is_major = any_of(Exact("happening", kind) for kind in sorted(MAJOR_HAPPENINGS))
     major = {bucket.value for bucket in index.top_values(all_of(query, is_major), "cluster", MAX_BUCKETS)}
-    return {event.value: sites.get(event.value, 1) * (MAJOR_FACTOR if event.value in major else 1) for event in events}
+    outlets = {event.value: min(sites.get(event.value, 1), event.stories) for event in events}  # `sites` counts copies
+    return {id: count * (MAJOR_FACTOR if id in major else 1) for id, count in outlets.items()}
 
 
 def choose_candidates(

@@ -15,7 +15,7 @@ from aggregator.ranking.describe import choose_headline, main_thread
 from aggregator.ranking.formats import find_formats
 from aggregator.ranking.headline import topic_words
 from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile
-from aggregator.ranking.weight import FILLER_FACTOR, NO_SUBJECT_FACTOR, news_weight
+from aggregator.ranking.weight import FILLER_FACTOR, NO_SUBJECT_FACTOR, count_outlets, news_weight
 
 NEWS_HALF_LIFE = timedelta(days=2)  # so a whole day of age costs less than having two outlets in place of three
 MIN_EARLIER_SHARE = 0.5  # of the period's stories; with fewer earlier ones, an event still counts as new
@@ -68,7 +68,7 @@ class WeightedEvent:
 
     @property
     def outlet_count(self) -> int:
-        return len({story.site for story in self.stories})
+        return count_outlets(self.stories)
 
 
 def no_fade(_: datetime) -> float:

@@ -13,7 +13,7 @@ from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.ranking.events import WeightedEvent
 from aggregator.ranking.reader import ReaderProfile, is_foreign, subjects_of
-from aggregator.ranking.weight import story_value
+from aggregator.ranking.weight import distinct_reports, story_value
 from aggregator.ranking.wording import MAX_CHARS, has_wording
 from aggregator.text.wordlists import read_list
 
@@ -31,7 +31,8 @@ def weigh_by_interest(event: WeightedEvent, reader: ReaderProfile) -> float:
     """The event's weight, corrected by its headlines. That needs a gazetteer, and English stories."""
     if reader.gazetteer is None or any(is_foreign(story, "en") for story in event.stories):
         return event.weight
-    values = sorted((_estimate_value(story, reader.gazetteer), story.site) for story in event.stories)
+    reports = distinct_reports(event.stories)
+    values = sorted((_estimate_value(story, reader.gazetteer), story.site) for story in reports)
     best_by_outlet = {site: value for value, site in values}
     weight = math.pow(sum(best_by_outlet.values()), MODEL_SHARE) * math.pow(event.weight, 1 - MODEL_SHARE)
     is_famous = any(person in reader.famous for person in subjects_of(event.stories))

@@ -1,10 +1,10 @@
 """How important an event is as celebrity news, regardless of its age and of who reads it."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from aggregator.happenings.kinds import HAPPENINGS
-from aggregator.happenings.news import happening_mentions, title_mentions
+from aggregator.happenings.news import happening_mentions, is_look_back, title_mentions
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.ranking.headline import clarity
@@ -38,17 +38,28 @@ _RELATION = re.compile(r"['’]s? (?:[\w-]+,? ){1,2}")
 def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, people: Collection[str] = ()) -> float:
     """About the number of outlets, and up to twice that if the news is a death, an arrest, a wedding or the like.
 
-    An outlet counts by its best story, so another story never makes an event lighter.
+    An outlet counts by its best story, so another story never makes an event lighter. Copies add nothing.
     It is less for promotions, regular columns, politics, stories about nobody and side mentions, and halved if every
     headline teases. Without a gazetteer, politics is not recognised. 0 if there are no stories.
     people: the ids of those for whom it is weighed; by default, whomever each story is about.
     """
     if not stories:
         return 0.0
-    values = sorted((story_value(story, gazetteer, people), story.site) for story in stories)
+    values = sorted((story_value(story, gazetteer, people), story.site) for story in distinct_reports(stories))
     best_by_outlet = {site: value for value, site in values}
     coverage = sum(best_by_outlet.values()) + STORY_WEIGHT * sum(value for value, _ in values[-MAX_COUNTED_STORIES:])
     return coverage * 2 ** max(clarity(story.title) for story in stories)
+
+
+def distinct_reports(stories: Iterable[Story]) -> list[Story]:
+    """One story for each text, however many sites print it: the original, or else one of its copies."""
+    originals_last = sorted(stories, key=lambda story: (not story.duplicate_of, story.id))
+    return list({story.duplicate_of or story.id: story for story in originals_last}.values())
+
+
+def count_outlets(stories: Iterable[Story]) -> int:
+    """The number of outlets that have a report of their own."""
+    return len({story.site for story in distinct_reports(stories)})
 
 
 def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
@@ -79,7 +90,7 @@ def _relevance(story: Story, gazetteer: Gazetteer | None, people: Collection[str
         return PROMOTION_FACTOR
     if gazetteer is not None and _is_politics(story, gazetteer, POLITICAL_OCCUPATIONS):
         return POLITICS_FACTOR
-    if has_wording(story.title, "filler"):
+    if has_wording(story.title, "filler") or is_look_back(story.title):
         return FILLER_FACTOR
     if not story.subject_ids:
         return UNKNOWN_ENTERTAINER_FACTOR if is_major_news(story) else NO_SUBJECT_FACTOR
