@@ -281,7 +281,7 @@ class Edition:
     @property
     def empty_reason(self) -> str:
         """For a digest without events, the end of the sentence "No story from this day …"."""
-        if self.watch:
+        if self.watch and not self.left_out:
             return f"matches the watch {self.watch_label}"
         if self.people:
             return "is about them or names them in its headline"

@@ -11,14 +11,14 @@ from zoneinfo import ZoneInfo
 from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
 from aggregator.clusters.denials import denies
 from aggregator.digest.edition import BriefEvent, DigestEvent, StoryLink
-from aggregator.digest.old_news import drop_old_news
+from aggregator.digest.old_news import drop_old_news, with_major_news
 from aggregator.digest.outlets import outlet_name
 from aggregator.digest.quotes import choose_quote, summarise_event
 from aggregator.digest.sections import build_entry, display_title
 from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index
 from aggregator.model import Story
-from aggregator.query.nodes import And, Between, Exact, any_of
+from aggregator.query.nodes import And, Between, Exact, any_of, wanted_values
 from aggregator.ranking.describe import Member, choose_headline, describe, heat, main_thread
 from aggregator.ranking.developments import is_denial
 from aggregator.ranking.events import RankingCriteria, WeightedEvent, rank_stories
@@ -63,19 +63,21 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     """The day's events, the most important first. A cluster with only duplicates on that day is skipped."""
     language = main_language(day.stories)
     ranked = _rank(index, day, reader, language)
-    news = ranked if day.is_filtered else list(drop_old_news(ranked, filter(None, index.get(day.shown))))
+    followed = set(wanted_values(day.query, "celebrity", "about")) if day.is_filtered else reader.followed
+    known = [] if day.people else list(filter(None, index.get(day.shown)))
+    news = list(drop_old_news(ranked, known, followed))
     clusters = {event.id: event.stories for event in news}
     ongoing = {event.id for event in news if event.has_earlier}
-    if day.is_filtered:
+    if day.people:
         slots = list(map(Slot, islice(clusters, MAX_EVENTS + MAX_BRIEFS)))
+    elif day.has_subject:
+        slots = _choose_requested(news, reader, language, followed)
     else:
         min_weight = min(MIN_WEIGHT, max((event.weight for event in ranked), default=0))
         heavy = [event for event in news if not 0 < event.weight / event.discount < min_weight]  # 0: another language
         slots = _choose_slots(heavy, reader, language)
     shown = {id for slot in slots for id in (slot.id, *slot.related)}
-    followed = () if day.is_filtered else reader.followed
-    others = {event.id: event.stories for event in keep_naming(news, followed) if event.id not in shown}
-    watched = _choose_watched(list(others), others, followed)
+    watched = {} if day.is_filtered else _choose_watched([event for event in news if event.id not in shown], followed)
     denials = _load_denials(index, day, [*shown, *watched])
 
     def related(slot: Slot) -> tuple[StoryLink, ...]:
@@ -94,7 +96,7 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
         events=tuple(events),
         also=tuple(map(brief, slots[MAX_EVENTS:])),
         left_out=len(ranked) - len(shown) + (day.omitted_events or 0),
-        watched=tuple(_build_brief(id, others[id], denials[id], language) for id in watched),
+        watched=tuple(_build_brief(id, watched[id], denials[id], language) for id in watched),
     )
 
 
@@ -114,6 +116,24 @@ def _choose_slots(events: Sequence[WeightedEvent], reader: ReaderProfile, langua
     slots = list(islice(drop_repeats(lineup, clusters, language, MAX_RELATED), MAX_EVENTS + MAX_BRIEFS))
     briefs = [slot for slot in slots[MAX_EVENTS:] if slot.related or earns_place(slot.id, MIN_BRIEF_WEIGHT)]
     return slots[:MAX_EVENTS] + briefs
+
+
+def _choose_requested(
+    events: Sequence[WeightedEvent], reader: ReaderProfile, language: str, followed: Collection[str]
+) -> list[Slot]:
+    """For a watch on people or a topic: all its news if that fits, and the major news of its people in any case."""
+
+    def earns_place(event: WeightedEvent) -> bool:
+        min_weight = MIN_BRIEF_WEIGHT if subjects_of(event.stories).isdisjoint(followed) else MIN_WEIGHT
+        return weigh_by_interest(event, reader) >= min_weight or any(map(is_denial, event.stories))
+
+    by_id = {event.id: event for event in events}
+    slots = drop_repeats(map(Slot, by_id), {event.id: event.stories for event in events}, language, MAX_RELATED)
+    chosen = [by_id[slot.id] for slot in islice(slots, MAX_EVENTS + MAX_BRIEFS)]
+    if len(events) > MAX_EVENTS + MAX_BRIEFS:
+        chosen = [*chosen[:MAX_EVENTS], *filter(earns_place, chosen[MAX_EVENTS:])]
+    major = (event for event in events if with_major_news(event.stories, followed))
+    return list(dict.fromkeys(Slot(event.id) for event in (*chosen, *major)))
 
 
 def _rank(index: Index, day: DayStories, reader: ReaderProfile, language: str) -> list[WeightedEvent]:
@@ -141,18 +161,15 @@ def _keep_about(events: Sequence[WeightedEvent], people: Collection[str]) -> lis
     return list(kept.values())
 
 
-def _choose_watched(
-    ranking: Sequence[str], clusters: Mapping[str, Sequence[Story]], followed: Collection[str]
-) -> list[str]:
-    """The first events about followed people, with a limit for each person."""
-    chosen = []
-    counts: Counter[str] = Counter()
-    for id in ranking:
-        people = subjects_of(clusters[id]).intersection(followed)
-        if any(counts[person] < MAX_WATCHED_PER_PERSON for person in people):
-            chosen.append(id)
-            counts.update(people)
-    return chosen[:MAX_WATCHED]
+def _choose_watched(events: Sequence[WeightedEvent], followed: Collection[str]) -> dict[str, tuple[Story, ...]]:
+    """The stories to show, by event: all major news of followed people, and their other news up to the limits."""
+    chosen = {event.id: major for event in events if (major := with_major_news(event.stories, followed))}
+    for event in keep_naming(events, followed):
+        counts = Counter(person for stories in chosen.values() for person in subjects_of(stories))
+        people = subjects_of(event.stories).intersection(followed)
+        if len(chosen) < MAX_WATCHED and any(counts[person] < MAX_WATCHED_PER_PERSON for person in people):
+            chosen.setdefault(event.id, event.stories)
+    return chosen
 
 
 def _has_only_unnamed_sources(stories: Sequence[Story]) -> bool:

@@ -1,7 +1,7 @@
 """Leaves out the events that an earlier digest has shown, unless their news has developed."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from aggregator.happenings.news import news_happenings
@@ -9,29 +9,37 @@ from aggregator.model import Story
 from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS, is_denial, is_reversal
 from aggregator.ranking.events import WeightedEvent, group_by_event
 from aggregator.ranking.headline import topic_words
-from aggregator.ranking.weight import MAJOR_HAPPENINGS
+from aggregator.ranking.weight import MAJOR_HAPPENINGS, count_outlets, is_major_news
 from aggregator.ranking.wording import MAX_CHARS, has_wording, stems
 
 TURNS = MAJOR_HAPPENINGS | {"health", "denied", "reversal", "confirmation"}
 DENIAL_WEIGHT = 4.0  # at least: readers who got a claim should get its denial, even if only one outlet has it
 
 
-def drop_old_news(events: Iterable[WeightedEvent], shown: Iterable[Story]) -> Iterator[WeightedEvent]:
+def drop_old_news(
+    events: Iterable[WeightedEvent], shown: Iterable[Story], followed: Collection[str] = ()
+) -> Iterator[WeightedEvent]:
     """An event that returns keeps only the stories with the development, so that one of them gives the headline."""
     shown_by_event = group_by_event(shown)
     for event in events:
         if not (known := shown_by_event.get(event.id)):
             yield event
-        elif stories := _with_new_turn(event.stories, known) or _with_new_words(event.stories, known):
+        elif stories := _with_new_turn(event.stories, known, followed) or _with_new_words(event.stories, known):
             weight = max(event.weight, DENIAL_WEIGHT) if any(map(is_denial, stories)) else event.weight
             yield replace(event, stories=stories, weight=weight)
 
 
-def _with_new_turn(stories: Sequence[Story], known: Sequence[Story]) -> tuple[Story, ...]:
-    """A statement on the record is a turn only after a rumour."""
+def with_major_news(stories: Iterable[Story], people: Collection[str]) -> tuple[Story, ...]:
+    """Those that report the death, arrest, wedding or the like of one of these ids."""
+    return tuple(story for story in stories if people and is_major_news(story, people))
+
+
+def _with_new_turn(stories: Sequence[Story], known: Sequence[Story], followed: Collection[str]) -> tuple[Story, ...]:
+    """A statement on the record is a turn only after a rumour. A followed person's first major news always is."""
     known_turns = {turn for story in known for turn in _find_turns(story)}
     new_turns = (TURNS | {"confirmed"} if "rumour" in known_turns else TURNS) - known_turns
-    return tuple(story for story in stories if _find_turns(story) & new_turns)
+    major = with_major_news(stories, [person for person in followed if not with_major_news(known, [person])])
+    return tuple(story for story in stories if _find_turns(story) & new_turns or story in major)
 
 
 def _find_turns(story: Story) -> set[str]:
@@ -47,5 +55,4 @@ def _with_new_words(stories: Sequence[Story], known: Sequence[Story]) -> tuple[S
     counts = Counter(word for story in stories for word in topic_words(story) - known_words)
     new_words = {word for word, count in counts.items() if 2 * count > len(stories)}
     agreeing = tuple(story for story in stories if len(topic_words(story) & new_words) >= MIN_NEW_WORDS)
-    outlets = {story.site for story in (*stories, *known)}
-    return agreeing if len({story.site for story in agreeing}) >= min(MIN_OUTLETS, len(outlets)) else ()
+    return agreeing if count_outlets(agreeing) >= min(MIN_OUTLETS, count_outlets((*stories, *known))) else ()
