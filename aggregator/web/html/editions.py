@@ -7,14 +7,12 @@ from datetime import MAXYEAR, date, timedelta
 from aggregator.digest import DigestStore, Edition, compose, gather
 from aggregator.digest.editing import apply_edits
 from aggregator.digest.edits import load_edits
-from aggregator.digest.selection import NEWS, DayStories, TopEvents
+from aggregator.digest.selection import DayStories, TopEvents
 from aggregator.digest.top_events import find_top_events
 from aggregator.errors import BadInput
-from aggregator.query.nodes import Between, Everything, all_of
+from aggregator.query.nodes import Between, Everything
 from aggregator.ranking.candidates import ReadingBudget
-from aggregator.ranking.describe import choose_headline
-from aggregator.ranking.events import RankingCriteria, rank_events
-from aggregator.ranking.reader import ReaderProfile, is_foreign, main_language
+from aggregator.ranking.reader import ReaderProfile
 from aggregator.search.analytics.timeline import count_over_time
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
@@ -22,13 +20,13 @@ from aggregator.web.requests.dependencies import digest_service
 
 DIGEST_TTL_S = 120  # late stories can still be added to any day
 TEASER_TTL_S = 900
-TEASER_BUDGET = ReadingBudget(max_stories=8, min_events=3, max_event_stories=20)
+TEASER_BUDGET = ReadingBudget(max_stories=8, min_events=3, max_event_stories=20)  # only for earlier programs
 FIRST_YEAR = 1991  # of the web
 
 
 @dataclass(frozen=True, slots=True)
 class Teaser:
-    """The top headline of a day. title: empty if the day has no stories. more: the number of other events."""
+    """The top headline of a day's digest. title: empty if it has no events. more: the number of its other events."""
 
     day: date
     title: str = ""
@@ -37,22 +35,10 @@ class Teaser:
 
 
 def day_teaser(context: AppContext, day: date, followed: Collection[str] = ()) -> Teaser:
-    """The headline of one of the day's top events. followed: has no effect, because it is the same for all."""
+    """The first headline of the day's digest. followed: has no effect, because it is the same for all."""
 
     def find() -> Teaser:
-        is_edited = load_edits(context.index, day) is not None
-        if is_edited or not context.config.digest_rumours:  # only the digest itself knows what it leaves out
-            return _digest_teaser(events_digest(context, day))
-        start, end = context.now().span(day)
-        criteria = RankingCriteria(ReaderProfile.from_gazetteer(context.gazetteer), start=start)
-        query = all_of(Between(start, end, zone=context.now().zone), NEWS)
-        events = rank_events(context.index, query, criteria, TEASER_BUDGET)
-        language = main_language(story for event in events for story in event.stories)
-        for event in events:
-            if not all(is_foreign(story, language) for story in event.stories):
-                lead = choose_headline(event.stories, language)
-                return Teaser(day, sanitize(lead.title), lead.language, len(events) - 1)
-        return Teaser(day)
+        return _digest_teaser(events_digest(context, day))
 
     return context.cache.get_or_set(("teaser", day), TEASER_TTL_S, find, allow_stale=True)
 
@@ -117,7 +103,7 @@ def _digest_teaser(edition: Edition) -> Teaser:
     lead = edition.events[0].lead
     related = sum(len(event.related) for event in edition.events)
     related += sum(len(brief.related) for brief in edition.also)
-    more = len(edition.events) - 1 + len(edition.also) + related + edition.left_out
+    more = len(edition.events) - 1 + len(edition.also) + related
     return Teaser(edition.day, sanitize(lead.title), lead.language or None, more)
 
 
