@@ -12,7 +12,7 @@ from aggregator.ranking.developments import MIN_DELAY, find_development
 from aggregator.ranking.headline import find_overtaken
 from aggregator.ranking.member import Member
 from aggregator.ranking.wording import has_wording, stems
-from aggregator.text.openings import opening_paragraphs
+from aggregator.text.openings import BULLETS, opening_paragraphs
 from aggregator.text.printable import sanitize
 from aggregator.text.sentences import split_sentences
 
@@ -94,7 +94,7 @@ def _find_sources(stories: Iterable[Story], lead: Story) -> list[Story]:
 @lru_cache(maxsize=CACHE_SIZE)
 def _factual_sentences(title: str, opening: str) -> tuple[tuple[int, str], ...]:
     """The suitable ones among the first sentences, each with its position."""
-    paragraphs = map(sanitize, opening_paragraphs(opening, title))
+    paragraphs = (sanitize(line) for line in opening_paragraphs(opening, title) if not line.startswith(BULLETS))
     parts = chain.from_iterable(map(_whole_sentences, paragraphs))
     sentences = islice((part for part in parts if not part[-1:].isalnum()), MAX_SENTENCES)  # no standfirst or caption
     return tuple((position, sentence) for position, sentence in enumerate(sentences) if _is_factual(sentence))

@@ -39,6 +39,18 @@ CALL_TO_ACTION = re.compile(
     rf"|\b{_phrases('publisher notice')}|[©ⓒ]|^\W*{_phrases('line start')}"
 )
 
+# Long requests, in lower-case text: to allow an embedded post, or to prefer the outlet in a search engine.
+CONSENT = re.compile(rf"\b{_phrases('consent')}")
+EMBED = re.compile(rf"\b{_phrases('embed')}\b")
+PREFERRED_SOURCE = re.compile(_phrases("preferred source"))
+
+# What follows the author's name in a biography, in lower-case text.
+WRITER = re.compile(rf",? (?:(?:is|was|has|joined|an?|our)\b.{{0,80}}?\b)?{_phrases('writer')}\b")
+
+# Together, these mark a notice that a machine wrote the key points.
+SUMMARY = re.compile(rf"\b{_phrases('summary')}\b", re.I)
+MACHINE = re.compile(rf"\b{_phrases('machine')}\b", re.I)
+
 # A heading after which the page is no longer the story. An opening such as "Written by" may be followed by more words,
 # but then the line must not end as a sentence does: "Written by Solano, the song was a hit." is part of the story.
 END_OF_STORY = re.compile(

@@ -1,13 +1,14 @@
-"""Finds where the text of a story begins, after its repeated headline, byline, place and date."""
+"""Finds where the text of a story begins, after its repeated headline, byline, key points, place and date."""
 
 import re
 
-from aggregator.text.boilerplate import DATELINE, PHOTO_CREDIT, UI_LABEL
+from aggregator.text.boilerplate import DATELINE, MACHINE, PHOTO_CREDIT, SUMMARY, UI_LABEL
 from aggregator.text.printable import comparison_key
 from aggregator.text.sentences import sentence_spans
 
 SEARCH_CHARS = 4_000  # the story must start within this part of the body
 MAX_FRONT_MATTER_CHARS = 120  # a longer line is part of the story even if it doesn't end like a sentence
+BULLETS = ("- ", "•", "* ")
 _SENTENCE_END = re.compile(r"""[.!?…。！？؟۔।]["'”’»)\]]*$""")
 _CAPITAL = r"[^\W\d_a-zß-öø-ÿ]"
 _BYLINE = re.compile(  # "By Ada Lind and Bo Ek, Showbiz Reporters for The Post."
@@ -52,6 +53,8 @@ def opening_paragraphs(body: str, title: str) -> list[str]:
 
 
 def _is_prose(line: str, title: str) -> bool:
+    if line.startswith(BULLETS) or (SUMMARY.search(line) and MACHINE.search(line) and not MACHINE.search(title)):
+        return False
     if len(line) > MAX_FRONT_MATTER_CHARS:
         return True
     return _SENTENCE_END.search(line) is not None and not _is_front_matter(line, title)

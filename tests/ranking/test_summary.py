@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.ranking.summary import MAX_CHARS, MIN_CHARS, choose_summary
+from tests.support.pages import BODY, PARAGRAPHS, extract_story, make_article
 from tests.support.stories import make_person, make_story
 
 TITLE = "Zora Quill buys an old mill"
@@ -133,3 +134,29 @@ def test_a_line_break_within_a_sentence_does_not_end_it():
 )
 def test_a_summary_has_no_dateline(standfirst, dateline):
     assert summarise(f"{standfirst}{dateline}{RELEVANT}") == RELEVANT
+
+
+POINT = "Mira Solano paid for the lighthouse on Monday, after a long auction against two hotels and a museum."
+NOTICE = "These highlights were written with the help of AI and checked by an editor before the story was published."
+
+
+@pytest.mark.parametrize(
+    "box",
+    [
+        f"<h2>Need to know</h2><ul><li>{POINT}</li><li>She will sail.</li><li>A tour follows.</li></ul>",
+        f"<p>{NOTICE}</p><ul><li>{POINT}</li></ul>",
+        f"<p>• {POINT}</p><p>{NOTICE}</p>",
+        f"<p>What a day!</p><ul><li>{POINT}</li></ul>",
+        f"<div class='story-keyPoints'><p>{POINT}</p></div>",
+    ],
+)
+def test_key_points_stay_in_the_body_and_are_not_the_summary(box):
+    story = extract_story(make_article(box + BODY))
+    assert POINT in story.body
+    assert choose_summary((), story).sentence == PARAGRAPHS[0]
+
+
+def test_a_story_about_a_summary_by_a_machine_keeps_its_opening():
+    opening = "Zora Quill sued a search engine on Monday because its AI summary had called her the owner of a mill."
+    story = make_story("lead", "Zora Quill sues over AI error", f"{opening}\n\n{UNRELATED}")
+    assert choose_summary((), story).sentence == opening

@@ -11,11 +11,15 @@ from aggregator.text import printable
 from aggregator.text.boilerplate import (
     CALL_TO_ACTION,
     CAPTION_ENDING,
+    CONSENT,
     DATELINE,
+    EMBED,
     END_OF_STORY,
     PHOTO_CREDIT,
+    PREFERRED_SOURCE,
     TEASER_LINK,
     UI_LABEL,
+    WRITER,
 )
 
 MIN_SHARE_BEFORE_END = 0.5  # of the words must precede a line that ends the story
@@ -30,6 +34,8 @@ MAX_KICKER_WORDS = 4
 MIN_PARAGRAPH_LETTERS = 40  # shorter lines may repeat by chance
 HEADER_LINES = 8  # at the start, which may repeat title, byline and date
 OPENING_QUOTES = "\"“„«‘'"
+OPENING_QUOTE = re.compile(rf"(?<!\S)[{OPENING_QUOTES}]")
+READER = re.compile(r"\b(?:your?|us|please|click|tap)\b|\bto (?:see|view|watch) (?:it|this)\b|^(?:add|make|set)\b")
 CLOSING_QUOTE = re.compile('["”“»’]')
 
 
@@ -38,11 +44,13 @@ def clean_lines(lines: Sequence[str], title: str, authors: Iterable[str] = ()) -
 
     authors: their names, which mark the byline and the author's bio.
     """
-    author_keys = set(filter(None, map(_key, authors)))
+    names = [name.lower() for name in authors if _key(name)]
+    author_keys = set(map(_key, names))
+    writers = [name for name in names if _key(name) not in _key(title)]  # a story may be about its author
     body = [line.strip() for line in lines if any(map(str.isalnum, line))]
     body = _cut_at_end_of_story(body, author_keys)
     body = _remove_header(body, title, author_keys)
-    body = [line for line in body if not _is_boilerplate(line)]
+    body = [line for line in body if not _is_boilerplate(line) and not _is_biography(line, writers)]
     body = _remove_repeats(body)
     return _remove_closing_lines(body, author_keys)
 
@@ -106,9 +114,24 @@ def _is_boilerplate(line: str) -> bool:
     max_label_words = MAX_LABEL_SENTENCE_WORDS if ends_sentence(text) else MAX_LABEL_WORDS
     if words <= max_label_words and (UI_LABEL.match(text) or PHOTO_CREDIT.match(text)):
         return True
+    if words < MAX_CLOSING_WORDS and _is_long_request(text):
+        return True
     if words > MAX_CALL_TO_ACTION_WORDS:
         return False
     return bool(TEASER_LINK.match(text) or _is_call_to_action(text) or CAPTION_ENDING.search(text))
+
+
+def _is_biography(line: str, names: Iterable[str]) -> bool:
+    text = line.lower().removeprefix("about the author: ").removeprefix("by ")
+    is_introduction = any(text.startswith(name) and WRITER.match(text, len(name)) for name in names)
+    return is_introduction and count_words(line) < MAX_CLOSING_WORDS
+
+
+def _is_long_request(line: str) -> bool:
+    """Whether a line asks the reader, outside a quotation, to allow an embed or to prefer the outlet."""
+    text = line.lower()
+    match = PREFERRED_SOURCE.search(text) or (EMBED.search(text) and CONSENT.search(text))
+    return bool(match and READER.search(text) and not OPENING_QUOTE.search(text, 0, match.start()))
 
 
 def _is_call_to_action(line: str) -> bool:

@@ -1,19 +1,22 @@
 """Turns the blocks of a story into lines of text, without pull quotes, bare links and stray labels."""
 
+import re
 from collections import Counter
 from collections.abc import Container, Iterable, Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from aggregator.reading.body.other_stories import MAX_BOX_WORDS, TEASER_LINK_DENSITY, is_linked_heading, node_signature
 from aggregator.reading.body.pruning import MAX_LABEL_WORDS, STRUCTURE_TAGS
 from aggregator.reading.markup.blocks import Block, DomNode, count_words, ends_sentence
-from aggregator.reading.markup.names import HEADINGS, ITEMS
+from aggregator.reading.markup.names import HEADINGS, ITEMS, STORY_CONTAINERS
 from aggregator.text.boilerplate import END_OF_STORY
 
 TEXT_TAGS = ITEMS | HEADINGS | {"p", "blockquote", "pre"}
 MAX_LINK_DENSITY = 0.6  # of text that is not in one of these tags
 MAX_TEASER_LABEL_WORDS = 3  # as in "Read also:"
 MIN_LIST_ITEMS = 3
+KEY_POINTS_CLASS = re.compile(r"[kK]ey[-_]?[pP]oints|[tT]akeaways|\bai[-_]?[sS]ummary|tldr")
+MAX_KEY_POINTS_WORDS = 150
 QUOTES = " \"“”„«»‘’'"
 
 Signature = tuple[str, str | None]
@@ -33,13 +36,19 @@ def format_lines(blocks: Sequence[Block]) -> list[str]:
         node = _enclosing_item(block.node)
         row = _table_row(node)
         if row is None:
-            lines.append(f"- {block.text}" if node.tag == "li" else block.text)
+            lines.append(f"- {block.text}" if node.tag == "li" or _is_key_point(node) else block.text)
         elif row is open_row:
             lines[-1] += f" {block.text} |"
         else:
             lines.append(f"| {block.text} |")
         open_row = row
     return lines
+
+
+def _is_key_point(node: DomNode) -> bool:
+    """Such a paragraph is written as a list item, so that it isn't taken for the story's opening."""
+    boxes = takewhile(lambda box: box.words <= MAX_KEY_POINTS_WORDS and box.tag not in STORY_CONTAINERS, node.path())
+    return node.tag not in HEADINGS and any(KEY_POINTS_CLASS.search(box.element.get("class", "")) for box in boxes)
 
 
 def _enclosing_item(node: DomNode) -> DomNode:

@@ -9,8 +9,9 @@ from urllib.parse import urlsplit
 
 from lxml import etree, html
 
-from aggregator.reading.byline.name_kinds import is_person
+from aggregator.reading.byline.name_kinds import is_common_words, is_person
 from aggregator.reading.markup.blocks import count_words
+from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Reading, cached_per_page
 
 STORY_TYPE = re.compile(r"(?!Tech)\w*Article|BlogPosting|\w*Re(?:port|cipe|view)|article(?:\.news)?|post|blog|news")
@@ -49,6 +50,10 @@ STORY_PATH = re.compile(
     re.I,
 )
 SHORT_SLUG = re.compile(r"(?:^|/)(?!.*\d{3})(?:[^/?_-]*[_-]){0,2}[^/?_-]*\?")  # up to three words, and no id
+# A name, perhaps followed by "latest news, pictures and videos".
+TOPIC_TITLE = re.compile(r"(?P<name>\S+?(?: \S+?){0,3}?)(?:\W+(?:latest|news)\b(?:\W+\w+){0,8})?", re.I)
+MIN_TOPIC_TEASERS = 4
+MAX_WORDS_PER_TEASER = 75  # in the body of a topic page
 COUNTED_TAGS = ("button", "code", "figure")
 EXPLAINER_TITLE = re.compile(r"how|why|what|\d", re.I)
 OPENING_QUOTES = ("“", "„", "«", "「", ' "')
@@ -72,7 +77,7 @@ def page_features(reading: Reading, title: str, body: str, text: str) -> Mapping
         "other host": float("host" in marked_in),
         "other path": float("path" in marked_in),
         "another kind": float(bool(markers & DECISIVE_MARKERS) or ("type" in marked_in and not is_declared)),
-        "profile": float(is_unsigned and title in body and is_person(title)),
+        "profile": float((is_unsigned and title in body and is_person(title)) or _is_topic_page(reading, title, body)),
         "linked headlines": float(_has_linked_headlines(reading.tree, body)),
         "story path": float(bool(STORY_PATH.search(path))),
         "short slug": float(bool(SHORT_SLUG.search(path))),
@@ -111,6 +116,18 @@ def is_declared_story(reading: Reading) -> bool:
 def visible_text(element: html.HtmlElement) -> str:
     """All text of an element, with whitespace collapsed."""
     return cast(str, NORMALISED_TEXT(element))
+
+
+def _is_topic_page(reading: Reading, title: str, body: str) -> bool:
+    """Whether a page has only a name for a title, and mostly teasers below it. Its template may call it an article."""
+    topic = TOPIC_TITLE.fullmatch(title)
+    name = topic["name"] if topic else ""
+    is_name = (is_person(name) or name.isalpha()) and not is_common_words(name)
+    if not is_name or name not in body or (reading.story.authors and reading.story.published):
+        return False
+    links = (link for link in reading.tree.iter("a") if visible_text(link).count(" ") >= MIN_HEADLINE_SPACES)
+    teasers = {link.get("href") for link in links if not (link.tail or "").strip() and not is_outside_story(link)}
+    return len(teasers) >= MIN_TOPIC_TEASERS and count_words(body) <= MAX_WORDS_PER_TEASER * len(teasers)
 
 
 def _has_linked_headlines(tree: html.HtmlElement, body: str) -> bool:

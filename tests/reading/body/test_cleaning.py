@@ -269,3 +269,41 @@ def test_a_sentence_that_starts_like_a_closing_credit_does_not_end_the_story(sen
 @pytest.mark.parametrize("counter", ["2 of 57", "Slide 3 of 12", "4/20", "Bild 2 von 9"])
 def test_a_slide_counter_is_removed(counter: str) -> None:
     assert clean_lines([*PARAGRAPHS[:3], counter, *PARAGRAPHS[3:]], TITLE) == list(PARAGRAPHS)
+
+
+@pytest.mark.parametrize("position", [0, 2])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Ada Lind is a senior showbiz reporter who has followed Teo Brandt for years. She lives by the sea.",
+        "About the author: Ada Lind covers music and Teo Brandt for the Glitter Post.",
+        "Ada Lind joined the Glitter Post as its music editor in 2020.",
+        "A video from another site belongs here. That site may keep a record of the visit and pass it on to others, "
+        "which is why nothing has been loaded so far. We need your consent first, and you may withdraw it at any time.",
+        "To see this post, allow marketing cookies.",
+        "Add the Glitter Post as a preferred source.",
+        "For all the news from the harbour, follow us on Threads.",
+        "Follow the Glitter Post on Google News and never miss a story about Teo Brandt.",
+        "Join the Glitter Post WhatsApp channel for more about Teo Brandt.",
+    ],
+)
+def test_a_biography_or_a_request_is_removed_anywhere(line, position):
+    lines = [*PARAGRAPHS[:position], line, *PARAGRAPHS[position:]]
+    assert clean_lines(lines, TITLE, ["Ada Lind"]) == list(PARAGRAPHS)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Teo Brandt is a former reporter who turned to acting.",
+        "Mira Solano is a writer of songs, and now the owner of a lighthouse.",
+        "Ada Lind asked the editor of the film what had happened.",
+        "She replied: “I don't need your permission to post a video.”",
+        "It is illegal to post such a video without your consent.",
+        "In the video you can see her baking cookies.",
+        "Fish is her preferred source of protein, she told us.",
+        "The magazine has long been the palace's preferred source.",
+    ],
+)
+def test_a_sentence_that_resembles_a_biography_or_a_request_stays(line):
+    assert clean_lines([line, *PARAGRAPHS], TITLE, ["Ada Lind", "Mira Solano"]) == [line, *PARAGRAPHS]

@@ -295,3 +295,20 @@ def test_a_film_review_with_movie_markup_is_a_story() -> None:
         make_simple_page("The Quiet Ferry", BODY, make_json_ld("Movie")), url=f"{HOST}/film/the-quiet-ferry"
     )
     assert story.kind == "story"
+
+
+INTRODUCTION = f"<p>Mira Solano is a singer from the northern coast. She has made six albums.</p>{HEADLINES}"
+
+
+@pytest.mark.parametrize("title", ["Mira Solano", "Solano", "Mira Solano: latest news and pictures"])
+@pytest.mark.parametrize("date", ["", "<meta property='article:published_time' content='2026-11-20T10:00:00Z'>"])
+def test_a_topic_page_is_dropped_even_if_it_calls_itself_an_article(title, date):
+    page = make_simple_page(title, INTRODUCTION, f"<meta property='og:type' content='article'>{date}")
+    with pytest.raises(Drop):
+        extract_story(page, f"{HOST}/news/mira-solano", listed=FETCHED)
+
+
+@pytest.mark.parametrize(("title", "after"), [("Mira Solano", ""), ("Mira Solano Retires", HEADLINES)])
+def test_a_story_with_a_short_headline_is_no_topic_page(title, after):
+    page = make_simple_page(title, f"<article>{BODY}</article>{after}", "<meta property='og:type' content='article'>")
+    assert extract_story(page, f"{HOST}/news/mira-solano", listed=FETCHED).kind == "story"
