@@ -18,7 +18,7 @@ pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 MAX_POSTS = 5  # if more go missing at once, that counts as an outage
 POSITIONS = st.integers(0, MAX_POSTS - 1)
-KINDS = ("rename", "redirect", "drop_from_feed", "block", "reuse_url", "publish", "edit", "retitle", "redate", "delete")
+KINDS = ("drop_from_feed", "rename", "redirect", "block", "reuse_url", "publish", "edit", "retitle", "redate", "delete")
 CHANGES = st.lists(st.tuples(st.sampled_from((*KINDS, "restore")), POSITIONS, POSITIONS), min_size=1, max_size=3)
 MINUTES = st.sampled_from((370, 70, 20, 1500))
 

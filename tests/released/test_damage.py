@@ -34,7 +34,7 @@ def test_the_upgrade_gives_back_a_summary_and_removes_its_mark(history):
     assert (damaged.body, [*story_marks(damaged)]) == ("", ["silent", "headline"])
     retag_job()(history.index, history.config, datetime.now(UTC))
     (story,) = history.stories(post)
-    assert (story.title, story.body, [*story_marks(story)]) == (post.title, post.paragraphs[0], ["headline"])
+    assert (story.title, story.body, [*story_marks(story)]) == (post.title, post.summary, ["headline"])
     assert history.alerts() == sent
 
 

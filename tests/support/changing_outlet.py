@@ -34,6 +34,10 @@ class Post:
     target: "Post | None" = None
     changes: set[str] = field(default_factory=set)
 
+    @property
+    def summary(self) -> str:
+        return f"{self.paragraphs[0].rpartition('. ')[0]}."
+
 
 class ChangingOutlet:
     """has_numbers: each URL has the number of its post. has_summaries: in the feed."""
@@ -130,7 +134,7 @@ class ChangingOutlet:
         items = "".join(
             f"<item><title>{post.title}</title><link>{post.urls[-1]}</link>"
             f"<pubDate>{format_datetime(post.published)}</pubDate>"
-            f"<description>{post.paragraphs[0] if self._has_summaries else ''}</description></item>"
+            f"<description>{post.summary if self._has_summaries else ''}</description></item>"
             for post in reversed(self.online)
             if post.is_in_feed
         )
