@@ -103,7 +103,7 @@ class _Simulation:
     judge: UrgencyJudge = field(init=False)
 
     def __post_init__(self) -> None:
-        self.judge = UrgencyJudge(self.scope.people)
+        self.judge = UrgencyJudge(self.scope.watched)
 
     def add(self, story: Story) -> None:
         if story.event_id not in self.reported:

@@ -10,6 +10,7 @@ from aggregator.digest.edition import StoryLink
 from aggregator.digest.quotes import choose_quote
 from aggregator.digest.sections import display_title
 from aggregator.model import Story
+from aggregator.people.unlisted import tag_unlisted
 from aggregator.query.nodes import Between, Exact, Node, all_of
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import is_denial
@@ -141,10 +142,10 @@ def _create_judge(
     urgent = {(id, alert.urgency) for _, alert in recent if alert.urgency for id in alert.stories if id in stored}
     rewritten = (id for id, at in sent_at.items() if stored[id].revisions and news_time(stored[id]) > at)
     superseded = {
-        id for id in rewritten for news in find_grave_news(stored[id], scope.people) if (id, news.kind) not in urgent
+        id for id in rewritten for news in find_grave_news(stored[id], scope.watched) if (id, news.kind) not in urgent
     }
     reported = (stored[id] for id in sent_at.keys() - superseded)
-    return UrgencyJudge(scope.people, reported, sent_urgent=(stored[id] for id, _ in urgent)), superseded
+    return UrgencyJudge(scope.watched, reported, sent_urgent=(stored[id] for id, _ in urgent)), superseded
 
 
 def _sent_stories(event: AnalysedEvent, alerts: Iterable[Alert]) -> set[str]:
@@ -198,10 +199,11 @@ def _relevant_stories(events: EventLoader, event: AnalysedEvent, scope: WatchSco
         return {fields["id"] for fields in matches}.intersection(event.stories)
 
     relevant = find(scope.query) | set(sent).intersection(event.stories)
-    people = set(scope.people) or {person for id in relevant for person in event.stories[id].subject_ids}
+    people = set(scope.watched) or {person for id in relevant for person in event.stories[id].subject_ids}
     follow_ups = set()
     for story in event.stories.values():
-        if any(person.id in people and (is_denial(story) or person.role == "about") for person in story.people):
+        tagged = tag_unlisted(story, people).people
+        if any(person.id in people and (is_denial(story) or person.role == "about") for person in tagged):
             follow_ups.add(story.id)
     return relevant | (follow_ups & find(scope.exclusions) if follow_ups - relevant else set())
 

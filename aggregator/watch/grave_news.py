@@ -19,6 +19,7 @@ from aggregator.happenings.news import (
 from aggregator.happenings.patterns import section_pattern
 from aggregator.happenings.rules import HappeningMention
 from aggregator.model import Story
+from aggregator.people.unlisted import tag_unlisted
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.wording import stems
 
@@ -76,6 +77,7 @@ class GraveNews:
 
 def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
     """The grave news of a story, gravest first. watched: ids; if there are any, it must concern one of them."""
+    story = tag_unlisted(story, watched)
     about = frozenset(story.subject_ids)
     concerned = {*about, *(mention.person for mention in title_mentions(story))}.intersection(watched)
     if story.promotion or (watched and not concerned):

@@ -6,7 +6,9 @@ from datetime import datetime, timedelta
 
 from aggregator.index import Index
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Everything, Exact, Node, all_of
+from aggregator.people.unlisted import tag_unlisted, unlisted_id
+from aggregator.query.nodes import Between, Everything, Exact, Node, all_of, wanted_values
+from aggregator.query.unknown_names import match_subject
 from aggregator.watch.bulletin import Alert, AlertHistory
 from aggregator.watch.scope import WatchScope
 
@@ -84,8 +86,11 @@ def select_urgent(
 
 def _spike_queries(scope: WatchScope, story: Story) -> Iterator[Node]:
     """Each watched person is measured separately, so that one who is always in the news doesn't hide the others."""
-    if not scope.people:
+    if not scope.watched:
         yield scope.reportable
+    for name in wanted_values(scope.query, "name"):
+        if unlisted_id(name) in tag_unlisted(story, [unlisted_id(name)]).subject_ids:
+            yield all_of(scope.reportable, match_subject(name))
     for person in story.people:
         if person.id in scope.people and person.role == "about":
             yield all_of(scope.reportable, Exact("about", person.id))
