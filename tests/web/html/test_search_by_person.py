@@ -55,6 +55,11 @@ def test_the_chip_brings_the_mentions_back(client: TestClient) -> None:
     assert list_headlines(get_page(client, link)) == OWN_FIRST
 
 
+def test_an_empty_result_offers_the_mentions(client: TestClient) -> None:
+    (link,) = get_page(client, f"/search?q=fair&about={ODALYS.id}").xpath("//a[.='Include passing mentions']/@href")
+    assert list_headlines(get_page(client, link)) == [LATER_MENTION.title]
+
+
 def test_about_an_unlisted_person_is_described(client: TestClient) -> None:
     assert get_json(client, "/search", q='about:"Ida Umber"')["meaning"] == "Stories about “Ida Umber”."
 
