@@ -4,15 +4,16 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
+from aggregator.clusters.lead import LEAD_CHARS, lead_of
 from aggregator.clusters.profile import MAX_TEXT_CHARS
-from aggregator.clusters.words import STEM_CHARS, count_terms, is_negated, stems
+from aggregator.clusters.words import all_stems, is_negated, stems
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.text.openings import skip_front_matter
 from aggregator.text.printable import comparison_key
 from aggregator.text.sentences import split_sentences
 
-TOP_CHARS = 1_000  # the part of a text that has its news; the rest is often background
+TOP_CHARS = LEAD_CHARS
 CAPTION_CHARS = 450  # room for a caption and the opening below it
 MIN_OWN_WORDS = 2  # a single one is usually a synonym or a corrected spelling
 
@@ -25,11 +26,11 @@ class StoryText(ShingledText):
 
     @cached_property
     def top(self) -> str:
-        return skip_front_matter(self.original, self.title)[:TOP_CHARS]
+        return lead_of(skip_front_matter(self.original, self.title))
 
     @cached_property
     def body_stems(self) -> set[str]:
-        return _all_stems(self.original)
+        return all_stems(self.original[:MAX_TEXT_CHARS])
 
 
 def is_duplicate(first: StoryText, second: StoryText, cosine: float) -> bool:
@@ -55,7 +56,7 @@ def adds_news(story: StoryText, other: StoryText) -> bool:
     # What is on top is only a caption or a summary if the other story has all that the headline says.
     below_first_sentence = " ".join(split_sentences(story.top[:CAPTION_CHARS])[1:])
     is_caption = ShingledText(below_first_sentence).has_opening(other.top)
-    return not story.title or not new_words <= (other.body_stems if is_caption else _all_stems(other.top))
+    return not story.title or not new_words <= (other.body_stems if is_caption else all_stems(other.top))
 
 
 def changes_claim(story: StoryText, other: StoryText) -> bool:
@@ -64,7 +65,3 @@ def changes_claim(story: StoryText, other: StoryText) -> bool:
         return True
     kinds = set(detect_happenings(story.title)).difference(detect_happenings(other.title), detect_happenings(other.top))
     return any(HAPPENINGS[kind].is_major for kind in kinds)
-
-
-def _all_stems(text: str) -> set[str]:
-    return {term[:STEM_CHARS] for term in count_terms(text[:MAX_TEXT_CHARS])}

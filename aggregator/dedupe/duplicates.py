@@ -13,7 +13,7 @@ from aggregator.dedupe.assignments import Assignment
 from aggregator.model import Revision, Story
 from aggregator.revisions.marks import first_notice, story_marks
 
-MIN_PROFILE_SIMILARITY = 0.5  # of a duplicate and its original; the lowest among 632 labelled duplicates is .58
+MIN_PROFILE_SIMILARITY = 0.25  # of a duplicate and its original, whose leads may begin with different paragraphs
 MAX_CANDIDATES = 10  # each text is compared with the stories that have the most similar profiles
 CACHED_STORIES = 500  # hundreds of consecutive stories may be about one event
 CACHED_TEXTS = 50  # a text prepared for comparison takes 40 kB, a long one 400 kB

@@ -5,6 +5,7 @@ from importlib.util import find_spec
 from typing import Self
 
 from aggregator.claims.stage import Claims
+from aggregator.clusters.profile import add_site_to_profile
 from aggregator.config import Config, project
 from aggregator.drops import Drop, RedirectedHome, Refused, SoftError
 from aggregator.errors import BLOCKED_STATUSES
@@ -83,7 +84,7 @@ class ReadPipeline:
 def _process(reading: Reading, stages: Sequence[ReadStage]) -> None:
     try:
         for stage in stages:
-            reading.story = stage.process(reading)
+            reading.story = add_site_to_profile(stage.process(reading))
     except Drop as drop:
         drop.read = reading.story
         raise

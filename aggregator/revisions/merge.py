@@ -64,7 +64,14 @@ def merge_story(stored: Story | None, new: Story) -> Story:
         cluster=stored.cluster or merged.id,
         joined=stored.joined,
         thread=stored.thread,
+        profile=stored.profile if _is_only_profile_upgraded(stored, merged) else merged.profile,
     )
+
+
+def _is_only_profile_upgraded(stored: Story, merged: Story) -> bool:
+    """A profile from before version 0.7 has no site. Replacing it would group the story again, and change events."""
+    is_upgraded = stored.profile and merged.profile and merged.profile.site and not stored.profile.site
+    return bool(is_upgraded) and (stored.title, stored.body) == (merged.title, merged.body)
 
 
 def combine_stories(stored: Story, other: Story) -> Story:

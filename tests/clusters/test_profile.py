@@ -9,7 +9,7 @@ ODALYS = TaggedPerson("odalys-merrowick", "Odalys Merrowick", "about", 0.9)
 
 
 def test_a_profile_is_bounded_and_of_unit_length() -> None:
-    result = profile("Quillport", " ".join(f"Word{number} and word{number + 7}x" for number in range(50_000)))
+    result = profile("Quillport", " ".join(f"W{number} and w{number + 7}x" for number in range(50_000)))
     assert len(result.terms) == MAX_TERMS
     assert len(result.lookup) == MAX_LOOKUP_TERMS
     assert math.isclose(sum(weight**2 for weight in result.terms.values()), 1, abs_tol=0.01)
@@ -33,7 +33,7 @@ def test_the_people_of_the_title_are_the_subjects() -> None:
 
 
 def test_words_in_the_title_weigh_more_than_words_at_the_end() -> None:
-    filler = "They talked about the weather for a while. " * 30
+    filler = "They talked about the weather for a while. " * 20
     result = profile("a parrot", f"{filler} The weather was fine. There was a walrus.")
     assert result.terms["parrot"] > result.terms["walrus"]
 
