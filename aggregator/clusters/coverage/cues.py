@@ -23,7 +23,15 @@ REPORTED = re.compile(r"\b(?:report(?:s|ed|ing)?|according|per|via|learn(?:ed|s|
 PICTURE_CREDIT = re.compile(r"\W*(?:credit|courtesy|photo|picture|image)", re.I)
 
 # A credit for background: "in a 2009 interview", "a source recently told".
-LONG_AGO = re.compile(r"\b(?:recently|last\s+(?:month|year|spring|summer)|(?:in|a)\s+(?:19|20)\d\d)\b", re.I)
+LONG_AGO = re.compile(
+    r"\b(?:recently|previously|at the time|(?:last|this past|earlier this)\s+(?:week|month|year|spring|summer)"
+    r"|(?:in|a)\s+(?:19|20)\d\d|(?:in|last)\s+"
+    r"(?:January|February|March|April|May|June|July|August|September|October|November|December))\b",
+    re.I,
+)
+
+# "first reported by", "broke the news"
+FIRST = re.compile(r"\b(?:first|broke)\b", re.I)
 
 # "according to court papers", "records show"
 FROM_DOCUMENT = re.compile(

@@ -74,12 +74,17 @@ def _drop_outliers(reports: Sequence[OutletReport]) -> list[OutletReport]:
 
 
 def _collect_credits(reports: Iterable[OutletReport]) -> Crediting:
+    """Further down in a lead, a credit may be for a detail. It counts only if a second outlet gives it too."""
     crediting: Crediting = defaultdict(list)
     for report in reports:
         for credit in report.sources:
             if credit.leads:
                 crediting[credit.outlet].append(report)
-    return crediting
+    return {
+        outlet: creditors
+        for outlet, creditors in crediting.items()
+        if any(outlet in report.main_sources or report.outlet != creditors[0].outlet for report in creditors)
+    }
 
 
 def _most_credited(crediting: Crediting, reports: Sequence[OutletReport]) -> list[str]:

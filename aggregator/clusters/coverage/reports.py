@@ -10,16 +10,17 @@ from aggregator.attribution.cue import ON_AIR_KINDS
 from aggregator.clusters.coverage import cues
 from aggregator.clusters.coverage.results import OutletCredit
 from aggregator.clusters.coverage.timing import PublicationTime
+from aggregator.clusters.lead import LEAD_CHARS as LEAD_CHARS
 from aggregator.model import HEADLINE, Attribution, Story
 from aggregator.people.spelling.fold import key
-from aggregator.text.sentences import sentence_starts
+from aggregator.text.sentences import sentence_spans
 from aggregator.text.urls import site_of
 from aggregator.text.wordlists import read_list
 
-LEAD_CHARS = 600  # a credit this early, or in the first half of the body, is for the news and not for background
+OPENING_CHARS = 250  # about two sentences, which state the news itself
 ON_AIR_NEWS = frozenset(read_list(Path(__file__).parent.parent / "data" / "on_air_news.txt"))
 MIN_IMPORTED_WORDS = 100  # a shorter text from another program's records is only a summary
-CURRENT_SOURCES = frozenset(("insider", "representative"))  # a named person may have spoken years ago
+CURRENT_SOURCES = frozenset(("insider", "representative"))  # only for programs written for earlier releases
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +33,7 @@ class OutletReport:
     own_sources: the kinds of source that the publisher cites as its own.
     copy_of: the id of the story that it duplicates.
     original: the id and the name of the other outlet that its canonical link points to.
+    main_sources: the ids of the outlets that it credits in its headline or opening, or for being first.
     """
 
     story: Story
@@ -43,6 +45,7 @@ class OutletReport:
     own_sources: tuple[str, ...] = ()
     copy_of: str | None = None
     original: tuple[str, str] | None = None
+    main_sources: frozenset[str] = frozenset()
 
     @property
     def id(self) -> str:
@@ -135,7 +138,8 @@ def _build_report(story: Story, time: PublicationTime, publishers: Publishers, c
     original = publishers.of_url(story.original_url) if story.original_url else None
     if original and original[0] == outlet:
         original = None
-    return OutletReport(story, outlet, name, time, credits, tuple(others), _source_kinds(own), copy_of, original)
+    main = frozenset(publishers.of_credit(credit) for credit in others if _is_main_source(credit))
+    return OutletReport(story, outlet, name, time, credits, tuple(others), _source_kinds(own), copy_of, original, main)
 
 
 def _source_kinds(own: Iterable[Attribution]) -> tuple[str, ...]:
@@ -164,16 +168,22 @@ def _is_for_the_news(credit: Attribution, story: Story, outlet_kind: str) -> boo
 
     It is not if it is for a picture, an old interview, background, or a broadcaster's own announcement.
     """
-    text = (story.title if credit.field == "title" else story.body)[: credit.end]
-    paragraph = text.rpartition("\n")[2]
-    sentence = paragraph[max(sentence_starts(paragraph)) :]
+    sentence = _sentence_of(credit, story)
     if cues.PICTURE_CREDIT.match(credit.cue) or cues.LONG_AGO.search(sentence):
         return False
     is_broadcaster = outlet_kind in ("broadcaster", "programme") and credit.kind == "outlet_itself"
     if is_broadcaster and not cues.REPORTED.search(credit.cue):
         return False
-    is_early = credit.field == "title" or credit.start < max(LEAD_CHARS, len(story.body) // 2)
-    return is_early or credit.kind in CURRENT_SOURCES
+    return credit.field == "title" or credit.start < LEAD_CHARS
+
+
+def _is_main_source(credit: Attribution) -> bool:
+    return credit.field == "title" or credit.start < OPENING_CHARS or bool(cues.FIRST.search(credit.cue))
+
+
+def _sentence_of(credit: Attribution, story: Story) -> str:
+    text = (story.title if credit.field == "title" else story.body)[: 2 * LEAD_CHARS]
+    return next((text[span.start : span.end] for span in sentence_spans(text) if credit.start < span.end), "")
 
 
 def _find_originals(stories: Sequence[Story], times: Mapping[str, PublicationTime]) -> dict[str, str]:

@@ -131,10 +131,10 @@ def test_outlets_that_credit_each_other_do_not_cause_a_loop(outlets: Outlets) ->
     assert analyse_coverage("c", [first, second], outlets).origin.story == first.id
 
 
-def test_a_late_insider_credit_counts_but_an_old_interview_does_not(attributor: Attributor, outlets: Outlets) -> None:
+def test_credits_below_the_lead_are_for_background(attributor: Attributor, outlets: Outlets) -> None:
     body = f"{BODY * 12} “She tips over a lot,” an insider told PEOPLE. In 2019, she told Vogue that she hated water."
     (entry,) = analyse_coverage("c", [make_story_at_url("https://a.example/", "", body, attributor)], outlets).timeline
-    assert [(credit.outlet, credit.leads) for credit in entry.credits] == [("people", True), ("vogue", False)]
+    assert [(credit.outlet, credit.leads) for credit in entry.credits] == [("people", False), ("vogue", False)]
 
 
 def test_previously_reported_is_not_a_source_of_its_own(attributor: Attributor, outlets: Outlets) -> None:

@@ -203,3 +203,29 @@ def test_a_reprint_of_a_later_story_does_not_make_that_story_first(find_origin: 
     later = make_dated_story("lantern", 30)
     reprint = replace(make_dated_story("portal", 40), original_url=later.canonical_url, duplicate_of=later.id)
     assert find_origin(make_dated_story("gab", 0), later, reprint).reason == "Earliest we saw: gab, at 12:00"
+
+
+NEWS = "Zora Quill has left her band after many years on the road. "
+
+
+@pytest.mark.parametrize(
+    ("body", "sites", "is_first"),
+    [
+        (f"{NEWS}She is tired, she told PEOPLE.", ["gab"], True),
+        (f"{NEWS}She is tired, she told PEOPLE in June.", ["gab", "quay"], False),
+        (f"{NEWS}She is tired, she told PEOPLE at the time.", ["gab"], False),
+        (f"{NEWS * 8}She is tired, she told PEOPLE.", ["gab"], False),
+        (f"{NEWS * 8}She is tired, she told PEOPLE.", ["gab", "quay"], True),
+        (f"{NEWS * 8}PEOPLE first reported the news.", ["gab"], True),
+        (f"{NEWS * 30}She is tired, an insider told PEOPLE.", ["gab", "quay"], False),
+    ],
+    ids=["opening", "a month", "an earlier time", "a detail", "two outlets", "called first", "below the lead"],
+)
+def test_only_a_credit_for_this_news_makes_an_outlet_first(
+    find_origin: FindOrigin, attributor: Attributor, body: str, sites: list[str], is_first: bool
+) -> None:
+    stories = [
+        make_story_at_url(f"https://{site}.example/", "", body, attributor, fetched_min=9 * n, published_min=9 * n)
+        for n, site in enumerate(sites)
+    ]
+    assert find_origin(*stories).reason.startswith("People had it first" if is_first else "Earliest we saw")
