@@ -9,6 +9,7 @@ from aggregator.clusters.profile import MAX_TEXT_CHARS
 from aggregator.clusters.words import all_stems, is_negated, stems
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.model import HEADLINE
 from aggregator.text.openings import skip_front_matter
 from aggregator.text.printable import comparison_key
 from aggregator.text.sentences import split_sentences
@@ -57,6 +58,13 @@ def adds_news(story: StoryText, other: StoryText) -> bool:
     below_first_sentence = " ".join(split_sentences(story.top[:CAPTION_CHARS])[1:])
     is_caption = ShingledText(below_first_sentence).has_opening(other.top)
     return not story.title or not new_words <= (other.body_stems if is_caption else all_stems(other.top))
+
+
+def is_rewrite(new: StoryText, old: StoryText, kind: str) -> bool:
+    """A new headline above the same text brings no news, unless it is all that we have. kind: that of the story."""
+    if new.title == old.title:
+        return False
+    return (new.top != old.top and adds_news(new, old)) or (kind == HEADLINE and changes_claim(new, old))
 
 
 def changes_claim(story: StoryText, other: StoryText) -> bool:

@@ -9,7 +9,6 @@ from aggregator.pipeline import identity
 from aggregator.revisions.corrections import with_corrections
 from aggregator.revisions.merge import all_revisions, as_revision, with_history
 from aggregator.text.urls import story_id
-from aggregator.watch.muting import mute_stories
 
 
 def split_false_merge(index: Index, stored: Story, story: Story) -> bool:
@@ -38,8 +37,15 @@ def split_false_merge(index: Index, stored: Story, story: Story) -> bool:
     if existing and existing.id != stored.id and existing.fetches != freed.fetches:
         return False
     for part in (freed, replace(kept, id=stored.id)):
-        mute_stories(index, [part], datetime.now(UTC))
+        mute_restored(index, part)
         index.load([replace(part, cluster=None, joined="", duplicate_of=None, duplicate_kind=None)])
     records = filter(None, index.get_pages([freed.canonical_url]))
     index.put_pages([replace(record, story=freed.id) for record in records if record.story == stored.id])
     return True
+
+
+def mute_restored(index: Index, story: Story) -> None:
+    """A story that a replay brings back was news when it was crawled, so no watch reports it now."""
+    from aggregator.watch.muting import mute_stories  # imports searches and digests, which a crawl is spared
+
+    mute_stories(index, [story], datetime.now(UTC))

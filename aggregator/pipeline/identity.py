@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
-from aggregator.clusters.same_news import CAPTION_CHARS, StoryText, changes_claim, is_duplicate
+from aggregator.clusters.same_news import CAPTION_CHARS, StoryText, changes_claim, is_duplicate, is_rewrite
 from aggregator.clusters.words import stems
 from aggregator.model import HEADLINE, Revision, Story
 from aggregator.ranking.developments import reverses
@@ -13,7 +13,6 @@ from aggregator.revisions.merge import as_revision, have_same_rank, is_substitut
 from aggregator.revisions.substitutes import share_of_known_words
 from aggregator.store.change_log import id_prefix
 from aggregator.text.url_paths import identifies_page
-from aggregator.watch.rewrites import is_rewrite
 
 # Cosine similarity of the key terms. A first brief and the full story about an event have 0.6, others less than 0.08.
 SAME_SUBJECT = 0.3
@@ -27,7 +26,8 @@ def belongs_to(story: Story, stored: Story) -> bool:
     """Whether a fetched story is a version of one that is at its URL, or has been there."""
     if has_fetch(stored, story):
         return True
-    if stored.canonical_url == story.canonical_url:
+    is_replayed = stored.other_ids and story.fetched < stored.fetched  # a page has replaced the fetches of a headline
+    if stored.canonical_url == story.canonical_url or is_replayed:
         return is_same_post_at_url(stored, story)
     return is_same_post_after_redirect(stored, story, stored.canonical_url)
 

@@ -15,7 +15,7 @@ from aggregator.drops import SoftError
 from aggregator.index import Index
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, Headline, PageRecord, Story
 from aggregator.pipeline import identity
-from aggregator.pipeline.false_merges import split_false_merge
+from aggregator.pipeline.false_merges import mute_restored, split_false_merge
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.republished import find_earlier_versions, find_republished
 from aggregator.pipeline.stored_posts import StoredPosts, merge_stories, possible_ids
@@ -23,7 +23,6 @@ from aggregator.query.nodes import Between, Exact, all_of
 from aggregator.query.states import COPY
 from aggregator.query.visibility import including_hidden
 from aggregator.text.urls import canonical, story_id
-from aggregator.watch.muting import mute_stories
 
 log = logging.getLogger(__name__)
 DAY = timedelta(days=1)
@@ -84,8 +83,8 @@ class StoryIdResolver:
             self._moves[frozenset((target.canonical_url, story.canonical_url))] = story
         if (target or story).first_seen == story.fetched and not item.page.is_history:
             self._discovered[story.id] = records.get(story.canonical_url, item.record).first_seen
-        if target is None and item.record.story:
-            self._mute_if_replayed(story, item.record.url)
+        if target is None and item.record.story and self._was_processed(item):
+            mute_restored(self._index, story)
         return story
 
     def _has_moved(self, previous: Story, story: Story, requested_url: str) -> bool:
@@ -99,11 +98,9 @@ class StoryIdResolver:
         earlier = find_earlier_versions(self._index, [story])  # it is no rewrite if another post has had this text
         return not any(identity.have_same_news(other, story) for other, _ in earlier)
 
-    def _mute_if_replayed(self, story: Story, url: str) -> None:
-        """A story that a replay brings back was news when it was crawled."""
-        (record,) = self._index.get_pages([url])
-        if record and record.checked and record.checked >= story.fetched:
-            mute_stories(self._index, [story], datetime.now(UTC))
+    def _was_processed(self, item: Item) -> bool:
+        (record,) = self._index.get_pages([item.record.url])
+        return bool(record and record.checked and record.checked >= item.page.fetched)
 
     def _check_canonical_url(self, story: Story, posts: StoredPosts) -> Story:
         """Keep the canonical URL that the page declares, unless it belongs to a different story."""

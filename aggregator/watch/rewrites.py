@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import pairwise
 
-from aggregator.clusters.same_news import StoryText, adds_news, changes_claim
-from aggregator.model import HEADLINE, Revision, Story
+from aggregator.clusters.same_news import StoryText, is_rewrite
+from aggregator.model import Revision, Story
 from aggregator.revisions.merge import all_revisions
 
 
@@ -23,13 +23,6 @@ def find_rewrite(story: Story) -> Rewrite | None:
         if is_rewrite(StoryText(after.body, after.title), StoryText(before.body, before.title), story.kind):
             return Rewrite(before, after.fetched)
     return None
-
-
-def is_rewrite(new: StoryText, old: StoryText, kind: str) -> bool:
-    """A new headline above the same text brings no news, unless it is all that we have. kind: that of the story."""
-    if new.title == old.title:
-        return False
-    return (new.top != old.top and adds_news(new, old)) or (kind == HEADLINE and changes_claim(new, old))
 
 
 def news_time(story: Story) -> datetime:
