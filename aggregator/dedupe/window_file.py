@@ -29,6 +29,7 @@ WEEK = timedelta(days=7)
 COUNTED_WEEKS = 2  # terms are weighted by the stories of this many weeks before the current one
 MAX_READ_STORIES = 50_000  # the latest of each week, and of the counted weeks together
 MAX_UPDATES = 200_000  # then the file is built again, or an import would leave years of stories in it
+MAX_FREE_SHARE = 0.25  # of the file, which SQLite never shrinks by itself
 EVENT_TERM, THREAD_KEY = 0, 1  # the kinds of postings
 FILE_ERRORS = (OSError, sqlite3.Error, msgspec.DecodeError)
 
@@ -104,6 +105,10 @@ class WindowFile:
     def commit(self) -> None:
         self._db.execute("REPLACE INTO state VALUES (1, ?)", (msgspec.json.encode(self.state),))
         self._db.commit()
+        ((free, total),) = self._db.execute("SELECT * FROM pragma_freelist_count, pragma_page_count")
+        if free > MAX_FREE_SHARE * total:
+            self._keep_alive()
+            self._db.execute("VACUUM")
 
     def catch_up(self, changes: Changes, week: int) -> bool:
         """Read the changed stories again, or start over with this week's weights. Returns whether anything changed."""

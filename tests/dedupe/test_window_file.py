@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+import time_machine
 
 from aggregator.clusters.window import ClusterInput, StoryWindow
 from aggregator.config import Config
@@ -160,3 +161,13 @@ def test_an_edit_of_its_first_story_keeps_a_corrected_event_together(index):
     index.regroup({"b": "a"}, "ada")
     put_and_group(index, [make_wire_story("a", "edited", fetched=START + timedelta(hours=1))])
     assert {story.cluster for story in index.get(["a", "b", "copy"])} == {"a"}
+
+
+def test_the_file_shrinks_when_it_is_built_again(index, tmp_path):
+    stories = list(make_news(0))
+    put_and_group(index, stories)
+    size_bytes = (tmp_path / "window.sqlite").stat().st_size
+    later = START + timedelta(days=60)
+    with time_machine.travel(later):
+        put_and_group(index, [replace(stories[0], id="later", first_seen=later, fetched=later, published=later)])
+    assert (tmp_path / "window.sqlite").stat().st_size < size_bytes / 2
