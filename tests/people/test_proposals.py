@@ -9,7 +9,7 @@ from aggregator.index import Index, open_index
 from aggregator.model import Role, Story, UnlinkedName
 from aggregator.people import Gazetteer
 from aggregator.people.unknown.similar_names import Guess
-from aggregator.search.analytics.newcomers import Context, Proposals
+from aggregator.search.analytics.newcomers import CachedProposal, Context, Proposals
 from tests.support.stories import day, make_person, make_story
 
 IDA = "Ida Umber"
@@ -143,3 +143,23 @@ def test_a_name_in_a_single_story_can_be_looked_up(index: Index, invented_gazett
     assert candidate.first is None
     assert candidate.last is None
     assert Proposals(index, invented_gazetteer).of("Nobody Here") is None
+
+
+def test_only_names_with_new_stories_are_read_again(index: Index, invented_gazetteer: Gazetteer) -> None:
+    put_stories(index, *(make_story_naming(f"s{n}", IDA, "Ola Brandt", at=n) for n in range(3)))
+    cache: dict[str, CachedProposal] = {}
+    list(Proposals(index, invented_gazetteer, cache))
+    before = dict(cache)
+    put_stories(index, make_story_naming("new", IDA, at=5))
+    assert list(Proposals(index, invented_gazetteer, cache)) == list(Proposals(index, invented_gazetteer))
+    assert [cached.proposal.name for name, cached in cache.items() if cached is not before[name]] == [IDA]
+
+
+@pytest.mark.parametrize("new_id", ["s1", "other"], ids=["rewritten", "deleted"])
+def test_the_cache_quotes_no_text_that_is_gone(index: Index, invented_gazetteer: Gazetteer, new_id: str) -> None:
+    put_stories(index, *(make_story_naming(f"s{n}", IDA, at=n) for n in range(3)))
+    cache: dict[str, CachedProposal] = {}
+    assert "sang of s1" in repr(list(Proposals(index, invented_gazetteer, cache)))
+    index.delete(["s1"])
+    put_stories(index, replace(make_story_naming(new_id, IDA, at=1), body=f"{IDA} sang no more."))
+    assert "sang of s1" not in repr(list(Proposals(index, invented_gazetteer, cache)))

@@ -27,13 +27,22 @@ class Introduction:
 def find_introduction(name: str, story: Story) -> Introduction:
     """The best occurrence of a name in the story. name: as printed."""
     rules = rules_of(story.language)
-    parts = (build_passage("body", story.body, rules), build_passage("title", story.title, rules))
+    parts = (build_passage("body", _select_lines(name, story.body), rules), build_passage("title", story.title, rules))
     matches = [(part, hit) for part in parts for hit in find_occurrences(part, key(name))]
     if not matches:
         return Introduction(0.0, sentence(name, story))
     part, hit = max(matches, key=lambda match: _score(*match))
     confidence = min(1.0, max(0.0, _score(part, hit) / CERTAIN_SCORE))
     return Introduction(confidence, sentence_around(part.text.original, *part.text.span(hit.start, hit.end)))
+
+
+def _select_lines(name: str, body: str) -> str:
+    """The lines with the name, because whole texts take long. The first and the last stay too: they have own rules."""
+    lines, wanted = body.split("\n"), name.lower()
+    numbers = {number for number, line in enumerate(lines) if wanted in line.lower()}
+    if not numbers:  # it may be spelled differently
+        return body
+    return "\n\n".join(lines[number] for number in sorted({0, *numbers, len(lines) - 1}))
 
 
 def _score(part: StoryPassage, hit: NameHit) -> float:

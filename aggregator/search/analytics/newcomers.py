@@ -1,7 +1,7 @@
 """Proposes people for the gazetteer: names that it lacks, once enough stories have them."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import cached_property
@@ -73,12 +73,25 @@ def reason(proposal: Proposal) -> str:
     return f"a newcomer in {proposal.stories} stories of {', '.join(proposal.outlets)}"
 
 
-class Proposals:
-    """The proposals that the stories of an index yield for a gazetteer."""
+@dataclass(frozen=True, slots=True)
+class CachedProposal:
+    """It is valid while the name has the same bucket, and the stories that it quotes (by id) have the same hash."""
 
-    def __init__(self, index: Index, gazetteer: Gazetteer) -> None:
+    proposal: Proposal
+    bucket: ValueBucket
+    quoted: dict[str, int]
+
+
+class Proposals:
+    """The proposals that the stories of an index yield for a gazetteer.
+
+    cache: by name. Instances for the same index may share it, so that only names with new stories are read again.
+    """
+
+    def __init__(self, index: Index, gazetteer: Gazetteer, cache: dict[str, CachedProposal] | None = None) -> None:
         self._index = index
         self._gazetteer = gazetteer
+        self._cache = {} if cache is None else cache
 
     @cached_property
     def _likeness(self) -> SimilarNames:
@@ -96,23 +109,31 @@ class Proposals:
         )
         undecided = (bucket for bucket in frequent if not self._gazetteer.is_known_or_ignored(bucket.value))
         while batch := list(islice(undecided, BATCH_SIZE)):
-            for candidate in sorted(map(self._build_proposal, batch), key=lambda proposal: -proposal.worth):
+            for candidate in sorted(map(self._get_proposal, batch), key=lambda proposal: -proposal.worth):
                 if _is_supported(candidate):
-                    yield self._add_guess(candidate)
+                    yield self._add_people(candidate)
 
     def of(self, name: str) -> Proposal | None:
         """The proposal for one name, even if only one story has it. None if no story does."""
         wanted = normalize_name(name)
         buckets = self._index.top_values(Exact("name", name), "name", MAX_BUCKETS)
         return next(
-            (self._add_guess(self._build_proposal(bucket)) for bucket in buckets if bucket.value == wanted), None
+            (self._add_people(self._get_proposal(bucket)) for bucket in buckets if bucket.value == wanted), None
         )
 
-    def _add_guess(self, proposal: Proposal) -> Proposal:
-        """Add the known person who may be meant. This is a separate step because it is slow."""
-        return replace(proposal, guess=self._likeness.guess(proposal.name))
+    def _add_people(self, proposal: Proposal) -> Proposal:
+        """Add the companions, and the known person who may be meant. These change with the gazetteer."""
+        companions = self._index.top_values(Exact("name", normalize_name(proposal.name)), "celebrity", MAX_COMPANIONS)
+        people = tuple(bucket.value for bucket in companions)
+        return replace(proposal, people=people, guess=self._likeness.guess(proposal.name))
 
-    def _build_proposal(self, bucket: ValueBucket) -> Proposal:
+    def _get_proposal(self, bucket: ValueBucket) -> Proposal:
+        cached = self._cache.get(bucket.value)
+        if not cached or cached.bucket != bucket or cached.quoted != _hash_stories(self._index.get([*cached.quoted])):
+            cached = self._cache[bucket.value] = self._build_proposal(bucket)
+        return cached.proposal
+
+    def _build_proposal(self, bucket: ValueBucket) -> CachedProposal:
         query = Exact("name", bucket.value)
         answer = self._index.search(Search(query, sort="newest", limit=MAX_STORIES_READ, facets=("site",)))
         stories = [hit.story for hit in answer.hits]
@@ -123,19 +144,25 @@ class Proposals:
             any(item.role == "about" for item in story.names if normalize_name(item.name) == bucket.value)
             for story in stories
         ]
-        return Proposal(
+        proposal = Proposal(
             name=name,
             stories=bucket.stories,
             about=sum(is_about),
             outlets=tuple(site for facet in answer.facets for site, _ in facet.counts),
             first=bucket.first,
             last=bucket.last,
-            people=tuple(item.value for item in self._index.top_values(query, "celebrity", MAX_COMPANIONS)),
+            people=(),
             guess=None,
             contexts=_choose_contexts(stories, introductions),
             worth=round(sum(map(_score, introductions, is_about)), 1),
             days=len({(stories[0].time - story.time).days for story in stories}),
         )
+        urls = {context.url for context in proposal.contexts}
+        return CachedProposal(proposal, bucket, _hash_stories(story for story in stories if story.url in urls))
+
+
+def _hash_stories(stories: Iterable[Story | None]) -> dict[str, int]:
+    return {story.id: hash((story.url, story.title, story.body, story.is_hidden)) for story in stories if story}
 
 
 def _is_supported(proposal: Proposal) -> bool:

@@ -1,19 +1,22 @@
 """Lists the names that are not in the gazetteer, and records reviewers' decisions about them."""
 
 import logging
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
+from functools import lru_cache
 from itertools import islice
 
 from aggregator.errors import BadGazetteer, BadInput
+from aggregator.index import Index
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
 from aggregator.people.unknown.similar_names import Guess
-from aggregator.search.analytics.newcomers import Context, Proposal, Proposals, reason
+from aggregator.search.analytics.newcomers import CachedProposal, Context, Proposal, Proposals, reason
 from aggregator.service.context import MAX_ECHOED_CHARS, AppContext
 from aggregator.store.change_log import LoggedChange
 from aggregator.text.printable import sanitize
@@ -28,6 +31,7 @@ from aggregator.web.views.schemas import PersonRef
 log = logging.getLogger(__name__)
 
 NEWCOMERS_TTL_S = 60
+PROPOSALS_TTL_S = 3600
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,10 +70,21 @@ def find_newcomers(context: AppContext, limit: int) -> tuple[NewcomerSummary, ..
     """The names that await a decision, the most certain first."""
 
     def find() -> tuple[NewcomerSummary, ...]:
-        proposals = islice(Proposals(context.index, context.gazetteer), limit)
+        proposals = islice(_load_proposals(context), limit)
         return tuple(_summarise(context, proposal) for proposal in proposals)
 
     return context.cache.get_or_set(("newcomers", limit), NEWCOMERS_TTL_S, find)
+
+
+def _load_proposals(context: AppContext) -> Proposals:
+    cache = _get_proposal_cache(context.index, time.monotonic() // PROPOSALS_TTL_S)
+    return Proposals(context.index, context.gazetteer, cache)
+
+
+@lru_cache(maxsize=1)
+def _get_proposal_cache(index: Index, period: float) -> dict[str, CachedProposal]:
+    """Unlike the cache of the context, it outlasts writes and decisions."""
+    return {}
 
 
 def record_review(reloader: ContextReloader, review: Review, key: ApiKey, note: str) -> tuple[ReviewResult, bool]:
@@ -127,7 +142,7 @@ def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) 
     journal = Journal(context.config.people_file)
     if existing := review.find_in_journal(journal.read()):
         return existing, False
-    proposal = Proposals(context.index, context.gazetteer).of(review.name)
+    proposal = _load_proposals(context).of(review.name)
     if proposal is None:
         raise ResourceNotFound(
             f"No story has the unknown name {review.name[:MAX_ECHOED_CHARS]!r}; see the list of newcomers"
