@@ -18,6 +18,7 @@ from warcio.bufferedreaders import ChunkedDataReader
 from warcio.exceptions import ArchiveLoadFailed
 from warcio.statusandheaders import StatusAndHeadersParser
 
+from aggregator.archive import packed
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.model import Page
 
@@ -55,6 +56,10 @@ class ForeignReader:
 
     def read(self, file: BufferedReader) -> Iterator[Page]:
         """The pages of a WARC or WACZ file. Raises DamagedArchive after those before the damage, or ArchiveFull."""
+        if file.peek().startswith(packed.MAGIC):
+            raise DamagedArchive(
+                "it is a packed day; copy it to done/ in ARCHIVE_DIR, and run `aggregator replay --all`"
+            )
         if not file.peek().startswith(ZIP_MAGIC):
             yield from self._read_warc(file)
         elif file.seekable():

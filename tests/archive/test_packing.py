@@ -16,6 +16,7 @@ from warcio.archiveiterator import ArchiveIterator
 
 from aggregator.archive import compaction, packed, runs
 from aggregator.archive.compaction import compact
+from aggregator.archive.foreign import DamagedArchive, ForeignReader
 from aggregator.archive.lookup import find_pages
 from aggregator.archive.removal import remove_pages
 from aggregator.archive.runs import DONE
@@ -229,3 +230,10 @@ def test_packing_waits_for_a_process_that_reads_all_files(tmp_path: Path) -> Non
         seen += [page for path in paths for page in runs.read_pages(path)]
         assert packing.result(timeout=WAIT_LIMIT_S) == (4, 1)
     assert seen == pages
+
+
+def test_an_import_says_how_to_read_a_packed_file(tmp_path: Path) -> None:
+    write_day(tmp_path)
+    compact(tmp_path, LATER, pack=True)
+    with runs.list_files(tmp_path, DONE)[0].open("rb") as file, pytest.raises(DamagedArchive, match="replay"):
+        next(ForeignReader(str, 1000, tmp_path).read(file))
