@@ -1,4 +1,4 @@
-"""Detects folders on network file systems."""
+"""Finds out which file system a folder is on."""
 
 from pathlib import Path
 
@@ -6,6 +6,11 @@ MOUNTS = Path("/proc/self/mounts")  # Linux only
 NETWORK_FILESYSTEMS = frozenset(
     {"nfs", "nfs4", "cifs", "smb3", "smbfs", "9p", "afs", "ceph", "glusterfs", "lustre", "fuse.sshfs"}
 )
+
+
+def nearest_existing(folder: Path) -> Path:
+    """The folder, or else the parent on whose disk it will be created."""
+    return next(path for path in (folder, *folder.parents) if path.exists())
 
 
 def network_filesystem(folder: Path, mounts: Path = MOUNTS) -> str:

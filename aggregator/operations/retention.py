@@ -1,17 +1,22 @@
 """Deletes archive files and stories that are older than the settings allow."""
 
 import logging
-from contextlib import suppress
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from itertools import islice
-from pathlib import Path
 
 from aggregator.archive import runs as archive
+from aggregator.archive.rewriting import delete_leftovers
 from aggregator.archive.runs import DONE
+from aggregator.archive.runs import RUN_NAME_FORMAT as RUN_NAME_FORMAT
 from aggregator.config import Config
+from aggregator.errors import ArchiveFull, IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.index.forwarding import delete_dead_ends
+from aggregator.operations.disks import nearest_existing
 from aggregator.query.nodes import And, Between, Exact, Not, Or, any_of
 from aggregator.query.visibility import including_hidden
 
@@ -20,7 +25,7 @@ BATCH = 500  # stories deleted in one call
 EVENTS_PER_QUERY = 200
 READER_KIND = "reader"  # of the entries in the key-value store that hold the lists of readers
 SAVED_LISTS = ("starred", "clips")
-RUN_NAME_FORMAT = "%Y%m%dT%H%M%SZ"  # the start of an archive file's name
+LOW_FREE_SHARE = 0.1  # of a disk; Elasticsearch accepts writes again above it
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,22 +43,39 @@ def apply_retention(index: Index, config: Config, now: datetime, *, dry_run: boo
     The stories of events that a reader has starred or clipped are kept.
     Raises IndexUnavailable. The next call then deletes the rest.
     """
-    runs, size_bytes = _delete_old_runs(config, now, dry_run)
-    stories = _delete_old_stories(index, config.index_months, now, dry_run)
+    runs, size_bytes = delete_old_runs(config, now, dry_run=dry_run)
+    stories = delete_old_stories(index, config.index_months, now, dry_run)
     if runs or stories:
         log.info("retention dry=%s runs=%d bytes=%d stories=%d", dry_run, runs, size_bytes, stories)
     return RetentionResult(runs, size_bytes, stories)
 
 
-def _delete_old_runs(config: Config, now: datetime, dry_run: bool) -> tuple[int, int]:
-    """Returns the number of files and their size in bytes."""
+@contextmanager
+def free_space_on_failure(config: Config) -> Iterator[None]:
+    """If scheduled work fails on a full disk, do what the job `retention` can't: it needs space for its lease."""
+    try:
+        yield
+    except (ArchiveFull, IndexUnavailable):
+        with suppress(OSError):
+            usage = shutil.disk_usage(nearest_existing(config.archive_dir))
+            if config.jobs.get("retention") and usage.free < LOW_FREE_SHARE * usage.total:
+                runs, size_bytes = delete_old_runs(config, datetime.now(UTC))
+                if runs:
+                    log.warning("the disk is full, so expired pages were deleted runs=%d bytes=%d", runs, size_bytes)
+        raise
+
+
+def delete_old_runs(config: Config, now: datetime, *, dry_run: bool = False) -> tuple[int, int]:
+    """Apply ARCHIVE_DAYS, which needs no free space. Returns the number of files and their size in bytes."""
+    if not dry_run:
+        delete_leftovers(config.archive_dir)
     if not config.archive_days:
         return 0, 0
     cutoff = now - timedelta(days=config.archive_days)
     sizes = []
     for path in archive.list_files(config.archive_dir, DONE):
         with suppress(FileNotFoundError):  # another process has deleted it
-            if _run_start(path) < cutoff:
+            if archive.run_start(path) < cutoff:
                 size = path.stat().st_size
                 if not dry_run:
                     path.unlink()
@@ -61,19 +83,12 @@ def _delete_old_runs(config: Config, now: datetime, dry_run: bool) -> tuple[int,
     return len(sizes), sum(sizes)
 
 
-def _run_start(path: Path) -> datetime:
-    """The time in the name of an archive file, or else its modification time."""
-    try:
-        return datetime.strptime(archive.run_name(path).partition("-")[0], RUN_NAME_FORMAT).replace(tzinfo=UTC)
-    except ValueError:
-        return datetime.fromtimestamp(path.stat().st_mtime, UTC)
-
-
-def _delete_old_stories(index: Index, months: int, now: datetime, dry_run: bool) -> int:
+def delete_old_stories(index: Index, months: int, now: datetime, dry_run: bool) -> int:
+    """Apply INDEX_MONTHS. Returns the number of stories. Raises IndexUnavailable."""
     if not months:
         return 0
     index.refresh()
-    cutoff = _months_before(now, months)
+    cutoff = months_before(now, months)
     old_or_undated = Or((Between(None, cutoff), Not(Between())))
     expired = including_hidden(And((old_or_undated, Between(None, cutoff, "fetched"))))
     saved_ids = _saved_story_ids(index)
@@ -102,7 +117,7 @@ def _saved_story_ids(index: Index) -> set[str]:
     return ids
 
 
-def _months_before(now: datetime, months: int) -> datetime:
+def months_before(now: datetime, months: int) -> datetime:
     """The same day and time some months earlier. Days after the 28th become the 28th."""
     month = now.year * 12 + now.month - 1 - months
     return now.replace(year=month // 12, month=month % 12 + 1, day=min(now.day, 28))

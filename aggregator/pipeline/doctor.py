@@ -1,6 +1,5 @@
 """The checks of `aggregator doctor`: whether everything is ready for a crawl, and what to do if not."""
 
-import shutil
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing
@@ -19,6 +18,7 @@ from aggregator.fetch.identity import has_contact, user_agent
 from aggregator.index import open_configured_index
 from aggregator.index.open import without_credentials
 from aggregator.operations.disks import network_filesystem
+from aggregator.operations.health.disk import DISK_ADVICE, MIN_FREE_BYTES, WARN_DAYS, forecast_disk
 from aggregator.operations.health.failing import load_site_states
 from aggregator.operations.health.notifications import health_channel
 from aggregator.operations.health.quality import measure_quality
@@ -33,7 +33,7 @@ from aggregator.watch.state import suspended_channels
 
 Status = Literal["ok", "warn", "bad"]
 OLDEST_PYTHON = (3, 11)
-BAD_FREE_BYTES = 200 * 1024 * 1024  # a crawl of 30 sites archives about 100 MiB a day
+BAD_FREE_BYTES = MIN_FREE_BYTES
 WARN_FREE_BYTES = 2 * 1024 * 1024 * 1024
 
 
@@ -129,13 +129,16 @@ def _check_quarantine(config: Config) -> CheckResult:
 
 
 def _check_disk(config: Config) -> CheckResult:
-    folder = next(folder for folder in (config.archive_dir, *config.archive_dir.parents) if folder.exists())
-    free_bytes = shutil.disk_usage(folder).free
-    message = f"{free_bytes // 1024**2} MiB free at {str(folder)!r}"
-    if free_bytes < BAD_FREE_BYTES:
-        return CheckResult("disk", "bad", message, "free some disk space, or set ARCHIVE_DIR to another disk")
-    if free_bytes < WARN_FREE_BYTES:
-        return CheckResult("disk", "warn", message, "free some disk space soon")
+    try:
+        with closing(open_configured_index(config)) as index:
+            disk = forecast_disk(config, index, datetime.now(UTC))
+    except AggregatorError:  # the check of the index reports it
+        disk = forecast_disk(config, None, datetime.now(UTC))
+    message = f"{disk.folder}: {disk.describe()}"
+    if disk.free_bytes < BAD_FREE_BYTES:
+        return CheckResult("disk", "bad", message, f"free some disk space: {DISK_ADVICE}")
+    if disk.free_bytes < WARN_FREE_BYTES or disk.is_full_within(WARN_DAYS):
+        return CheckResult("disk", "warn", message, f"free some disk space soon: {DISK_ADVICE}")
     return CheckResult("disk", "ok", message)
 
 

@@ -93,7 +93,11 @@ class Daemon:
         for name, future in tuple(self._running.items()):
             if future.done():
                 del self._running[name]
-                self._handle_exit(future.result())
+                try:
+                    self._handle_exit(future.result())
+                except OSError as error:  # a full disk may have no room for the job's output
+                    self._log_once(str(error))
+                    self._handle_exit(JobExit(name, 1, "was not started", 0.0))
 
     def _handle_exit(self, result: JobExit) -> None:
         if result.is_normal or result.was_stopped:

@@ -76,8 +76,21 @@ groups:
         annotations:
           summary: "the 95th percentile of response times is above two seconds"
           action: "see aggregator_index_seconds: is it the index?"
+      - alert: AggregatorDiskFillsUp
+        expr: max(aggregator_incidents{cause="disk"}) > 0
+        labels: {severity: warn}
+        annotations:
+          summary: "the disk will be full in two weeks or less"
+          action: "`aggregator doctor` says when; turn on ARCHIVE_PACKING, or set ARCHIVE_DAYS or INDEX_MONTHS"
+      - alert: AggregatorDiskFull
+        expr: min(aggregator_disk_free_bytes) < 200 * 1024 * 1024
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "the disk of the archive is full"
+          action: "set ARCHIVE_DAYS and run `aggregator retain`; crawls then resume"
       - alert: AggregatorSiteAils
-        expr: max by (site, cause) (aggregator_incidents) > 0
+        expr: max by (site, cause) (aggregator_incidents{cause!="disk"}) > 0
         labels: {severity: warn}
         annotations:
           summary: "{{ $labels.site }}: {{ $labels.cause }}"

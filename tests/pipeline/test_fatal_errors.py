@@ -72,6 +72,17 @@ def test_an_index_of_another_version_gives_a_one_line_error_before_any_request(
     assert site.requests == []
 
 
+def test_an_index_that_refuses_writes_is_not_blamed_on_the_site(project: Project) -> None:
+    assert project.stories() == {}
+    with closing(sqlite3.connect(project.folder / "index" / "record.sqlite")) as database:
+        database.execute("CREATE TRIGGER refuse BEFORE INSERT ON register BEGIN SELECT zeroblob(1 << 40); END")
+    result = project.crawl()
+    assert result.status == 1
+    assert result.stats["daily"]["discovered"] == 0
+    assert "INDEX" in result.err
+    assert "has no feed" not in flatten_stderr(result)
+
+
 def test_a_shared_alias_stops_the_crawl_and_names_both_people(project: Project, site: MockSite, tmp_path: Path) -> None:
     people = tmp_path / "people.toml"
     people.write_text(PEOPLE_WITH_SHARED_ALIAS, encoding="utf-8")

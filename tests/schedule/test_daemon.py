@@ -97,6 +97,17 @@ def test_a_failed_job_is_delayed_and_the_others_run() -> None:
     assert runner.started_jobs == ["a", "b", "c"]
 
 
+def test_a_job_that_cannot_start_on_a_full_disk_does_not_end_the_daemon() -> None:
+    class FailingRunner(FakeRunner):
+        def run(self, job: str) -> JobExit:
+            super().run(job)
+            raise OSError("No space left on device")
+
+    runner = FailingRunner(2)
+    run_daemon(runner, "a", "b", concurrency=1)
+    assert runner.started_jobs == ["a", "b"]
+
+
 def test_the_index_stays_open_until_a_job_is_due(monkeypatch):
     openings, polled = count(1), []
 

@@ -21,6 +21,7 @@ from aggregator.fetch.identity import warn_if_anonymous
 from aggregator.imports import fast_imports
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.crawl_history import load_histories
+from aggregator.operations.retention import free_space_on_failure
 from aggregator.pipeline import crawl as crawling
 from aggregator.pipeline.run import Run
 from aggregator.schedule import queue
@@ -55,7 +56,10 @@ def crawl_sites(
     config = Config.load()
     console = Console(stderr=True)
     log.start(console, "INFO" if verbose else config.log_level)
-    with log.only_on_failure(console) if due and not verbose else nullcontext():
+    with (
+        log.only_on_failure(console) if due and not verbose else nullcontext(),
+        free_space_on_failure(config) if due else nullcontext(),
+    ):
         _crawl(config, console, sites or (), output_format, due=due)
 
 
@@ -83,10 +87,10 @@ def _crawl(config: Config, console: Console, sites: Sequence[str], output_format
         with progress.live_table(console, run.site_counts, results.finished):
             if names:
                 crawling.crawl(run, names, on_finished=results.finish_site)
-    status = exit_status.INTERRUPTED if run.is_interrupted else _check_results(run.site_counts)
+    status = exit_status.INTERRUPTED if run.is_interrupted or run.error else _check_results(run.site_counts)
     if output_format == "json":
         print_lines([json.dumps({site: counts.to_dict() for site, counts in run.site_counts.items()}, indent=2)])
-    elif not quiet or status or run.error:
+    elif not quiet or status:
         progress.print_report(console, run.site_counts, previous)
     if run.error:
         raise run.error

@@ -16,6 +16,7 @@ from aggregator.cli.terminal.output import print_lines, print_message, stdout_co
 from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.operations.health import Incident, check_health, failing, load_incidents, send_notifications
+from aggregator.operations.health.disk import DISK_ADVICE, forecast_disk
 from aggregator.operations.health.failing import load_site_states
 from aggregator.sites.catalogue import find_open_sites
 from aggregator.text import jsonlines
@@ -48,7 +49,7 @@ def show_health(
     log.start(Console(stderr=True), config.log_level)
     with open_project_index(config) as index:
         open_sites = find_open_sites(config, index)
-        check_health(index, now, open_sites)
+        check_health(index, now, open_sites, forecast_disk(config, index, now))
         if notify:
             send_notifications(index, config, now)
         incidents = load_incidents(index)
@@ -57,6 +58,8 @@ def show_health(
         hint = empty_index_hint(index, config)
     listed = [incident for incident in incidents if include_resolved or incident.is_open]
     warnings = [sanitize(failure) for failure in recent_failures]
+    if any(incident.is_open and incident.cause == "disk" for incident in incidents):
+        warnings.append(f"to gain disk space, {DISK_ADVICE}")
     if output_format == "table":
         if listed:
             _print_table(listed, clock)

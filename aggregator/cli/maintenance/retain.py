@@ -11,7 +11,7 @@ from aggregator.cli.terminal import log
 from aggregator.cli.terminal.formatting import format_size, pluralize
 from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
-from aggregator.operations.retention import apply_retention
+from aggregator.operations.retention import delete_old_runs, delete_old_stories
 
 
 def delete_expired(
@@ -27,16 +27,17 @@ def delete_expired(
 
         aggregator retain
     """
-    config = Config.load()
+    config, now = Config.load(), datetime.now(UTC)
     log.start(Console(stderr=True), config.log_level)
+    run_count, size_bytes = delete_old_runs(config, now, dry_run=dry_run)  # first: no index opens on a full disk
     if not config.archive_days and not config.index_months:
         print_empty_result(
             config, "everything is kept forever; set ARCHIVE_DAYS or INDEX_MONTHS in settings/operations.py"
         )
         return
     with open_project_index(config) as index:
-        expired = apply_retention(index, config, datetime.now(UTC), dry_run=dry_run)
+        story_count = delete_old_stories(index, config.index_months, now, dry_run)
     action = "would delete" if dry_run else "deleted"
-    runs = pluralize(expired.runs, "archive run")
-    stories = pluralize(expired.stories, "story", "stories")
-    print_message(f"{action}: {runs} ({format_size(expired.size_bytes)}), {stories}")
+    runs = pluralize(run_count, "archive run")
+    stories = pluralize(story_count, "story", "stories")
+    print_message(f"{action}: {runs} ({format_size(size_bytes)}), {stories}")

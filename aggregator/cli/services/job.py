@@ -1,6 +1,7 @@
 """`aggregator job`."""
 
 import sys
+from collections.abc import Mapping
 from contextlib import closing, nullcontext
 from datetime import UTC, datetime
 from functools import partial
@@ -16,10 +17,11 @@ from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index, open_configured_index
+from aggregator.operations.retention import delete_old_runs, free_space_on_failure
 from aggregator.schedule import queue
 from aggregator.schedule.people_changes import RETAG
 from aggregator.schedule.timing.plan import Plan
-from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, health, run_job
+from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, JobFunction, health, retention, run_job
 from aggregator.sites.catalogue import find_open_sites
 from aggregator.store.lease import LeaseHeld
 
@@ -53,15 +55,31 @@ def run_jobs(
             raise BadInput(f"unknown job {name!r}; use one of: {available}")
     console = Console(stderr=True)
     log.start(console, config.log_level)
-    with log.only_on_failure(console) if due else nullcontext(), closing(open_configured_index(config)) as index:
+    jobs = dict(MAINTENANCE_JOBS)
+    if retention.__name__ in names and not due:  # first: no index opens on a full disk
+        jobs[retention.__name__] = partial(retention, deleted_runs=delete_old_runs(config, datetime.now(UTC))[0])
+    with (
+        log.only_on_failure(console) if due else nullcontext(),
+        free_space_on_failure(config) if due else nullcontext(),
+        closing(open_configured_index(config)) as index,
+    ):
         warn_if_project_is_missing(index, config)
         plan = Plan(config, {}) if due else None
-        succeeded = [_run_one(name, index, config, plan, show_name=len(names) > 1, quiet=quiet) for name in names]
+        succeeded = [_run_one(name, jobs, index, config, plan, show_name=len(names) > 1, quiet=quiet) for name in names]
         if not all(succeeded):
             raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def _run_one(name: str, index: Index, config: Config, plan: Plan | None, *, show_name: bool, quiet: bool) -> bool:
+def _run_one(
+    name: str,
+    jobs: Mapping[str, JobFunction],
+    index: Index,
+    config: Config,
+    plan: Plan | None,
+    *,
+    show_name: bool,
+    quiet: bool,
+) -> bool:
     """Run a job; with a *plan*, only if it is due. Returns False if it failed. quiet: only print failures."""
 
     def is_due(now: datetime) -> bool:
@@ -72,7 +90,6 @@ def _run_one(name: str, index: Index, config: Config, plan: Plan | None, *, show
         if not quiet:
             print_message(f"{name} is not due")
         return True
-    jobs = MAINTENANCE_JOBS
     if name == RETAG:
         from aggregator.pipeline.reprocess.retag_job import retag_job  # imports the extraction libraries
 

@@ -13,8 +13,10 @@ from aggregator.cli.services.schedule import measure_lags
 from aggregator.cli.terminal import log
 from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
+from aggregator.index import Index
 from aggregator.operations.metrics import MetricsExporter
 from aggregator.operations.metrics.exporter import serve_metrics
+from aggregator.operations.retention import free_space_on_failure
 from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.daemon import Daemon
 from aggregator.schedule.forking import ForkServer
@@ -46,7 +48,7 @@ def run_scheduler(
     log.start_dated("INFO")
     sites = build_plan(config).sites
     runner = JobRunner(config.crawl_limit_s, fork_server=ForkServer(config))
-    daemon = Daemon(partial(open_project_index, config), partial(build_plan, config), runner, config.crawls_at_once)
+    daemon = Daemon(partial(_open_index, config), partial(build_plan, config), runner, config.crawls_at_once)
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, lambda *_: daemon.stop())
     site_count = pluralize(len(sites), "site")
@@ -56,8 +58,14 @@ def run_scheduler(
 
 
 @contextmanager
+def _open_index(config: Config) -> Iterator[Index]:
+    with free_space_on_failure(config), open_project_index(config) as index:
+        yield index
+
+
+@contextmanager
 def _metrics_server(config: Config, host: str, port: int) -> Iterator[None]:
-    with open_project_index(config) as index:
+    with _open_index(config) as index:
         exporter = MetricsExporter(index, config.archive_dir, partial(measure_lags, config))
         stop_server = serve_metrics(exporter, host, port)
         try:

@@ -1,5 +1,6 @@
 """`aggregator stats`."""
 
+from datetime import UTC, datetime
 from typing import Annotated
 
 import typer
@@ -17,6 +18,7 @@ from aggregator.index import IndexResponse, Search
 from aggregator.index.base import IndexCounts
 from aggregator.index.open import without_credentials
 from aggregator.model import to_dict
+from aggregator.operations.health.disk import forecast_disk
 from aggregator.people.gazetteer.version import describe_version, version
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -38,6 +40,7 @@ def show_stats(
     names = PersonLookup(config)
     with open_project_index(config) as index:
         counts = index.counts()
+        disk = forecast_disk(config, index, datetime.now(UTC))
         answer = index.search(Search(sort="newest", limit=1, deduplicated=False, facets=("site", "celebrity")))
     files_by_state = {state: archive.list_files(config.archive_dir, state) for state in (INCOMING, DONE, QUARANTINE)}
     run_counts = {state: len(files) for state, files in files_by_state.items()}
@@ -53,6 +56,7 @@ def show_stats(
                 "runs": [{"run": run, "part": state} for run, state in recent_runs],
             },
             "gazetteer": {"people": len(names.gazetteer.entries), "version": version(names.gazetteer)},
+            "disk": to_dict(disk),
         }
         print_lines([jsonlines.dump(fields)])
         return
@@ -60,6 +64,7 @@ def show_stats(
     run_summary = ", ".join(f"{count} {state}" for state, count in run_counts.items())
     print_lines([f"archive {config.archive_dir}: runs {run_summary}, {format_size(archive_bytes)}"])
     print_lines(f"  {run}  {state}" for run, state in recent_runs)
+    print_lines([f"disk {disk.folder}: {disk.describe()}"])
     print_lines([f"gazetteer {describe_version(names.gazetteer)}"])
 
 

@@ -8,6 +8,7 @@ from datetime import datetime
 from aggregator.index.base import MAX_BUCKETS, Index
 from aggregator.operations.crawl_history import load_histories
 from aggregator.operations.disabled_sites import load_disabled
+from aggregator.operations.health.disk import RESOLVE_DAYS, STORAGE, WARN_DAYS, DiskForecast
 from aggregator.operations.health.findings import (
     HealthFinding,
     check_crawls,
@@ -32,7 +33,9 @@ class HealthReport:
     still_open: int = 0
 
 
-def check_health(index: Index, now: datetime, open_sites: Collection[str] | None = None) -> HealthReport:
+def check_health(
+    index: Index, now: datetime, open_sites: Collection[str] | None = None, disk: DiskForecast | None = None
+) -> HealthReport:
     """Check all sites and store their incidents. Safe to run in several processes. Raises IndexUnavailable.
 
     open_sites: the project's sites that are not closed, if known. The incidents of the others are resolved.
@@ -44,6 +47,9 @@ def check_health(index: Index, now: datetime, open_sites: Collection[str] | None
     retired = retired_sites(index, open_sites)
     findings = [finding for finding in _collect_findings(index, incidents, now) if finding.site not in retired]
     findings += (HealthFinding(old.site, old.cause, False) for old in incidents.values() if old.site in retired)
+    if disk:
+        days = RESOLVE_DAYS if f"disk {STORAGE}" in open_keys else WARN_DAYS
+        findings.append(HealthFinding(STORAGE, "disk", disk.is_full_within(days), f"the disk has {disk.describe()}"))
     for finding in findings:
         before = incidents.get(f"{finding.cause} {finding.site}")
         after = _apply_finding(before, finding, now)

@@ -13,6 +13,7 @@ from aggregator.errors import BadInput, BadSetting
 from aggregator.index.base import Index
 from aggregator.model import to_dict
 from aggregator.operations.health.checks import HealthReport, check_health
+from aggregator.operations.health.disk import DISK_ADVICE, forecast_disk
 from aggregator.operations.health.incident import Incident, load_incidents, save_incident
 from aggregator.text.printable import sanitize
 
@@ -26,6 +27,7 @@ ADVICE = {
     "source": "a section may have a new feed; run `aggregator sites check SITE`",
     "stale": "replace the source in the site's spec; `aggregator sites add URL --dry-run` finds the current ones",
     "unreachable": "its URLs may have changed; run `aggregator sites check SITE`",
+    "disk": DISK_ADVICE,
 }
 
 
@@ -33,7 +35,7 @@ def check_and_notify(
     index: Index, config: Config, now: datetime, open_sites: Collection[str] | None = None
 ) -> HealthReport:
     """The scheduled `health` job. Raises IndexUnavailable, BadSetting, NotDelivered."""
-    report = check_health(index, now, open_sites)
+    report = check_health(index, now, open_sites, forecast_disk(config, index, now))
     send_notifications(index, config, now)
     return report
 
@@ -76,7 +78,7 @@ def build_notification(incidents: Sequence[Incident]) -> Message:
         series=SERIES,
         subject=sanitize(_format_subject(incidents)),
         text="\n\n".join(sanitize(_describe(incident)) for incident in incidents) + "\n",
-        data={"incidents": [to_dict(incident) for incident in incidents]},
+        data={"incidents": [to_dict(incident) | {"advice": ADVICE[incident.cause]} for incident in incidents]},
     )
 
 

@@ -1,6 +1,7 @@
 """Metrics that are read from the index and the archive at each scrape. Every process reports the same values."""
 
 import logging
+import shutil
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -16,6 +17,7 @@ from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.errors import AggregatorError
 from aggregator.index.base import MAX_BUCKETS, Index, ValueBucket
 from aggregator.operations.crawl_history import CrawlHistory, PipelineTimings, load_histories, load_timings
+from aggregator.operations.disks import nearest_existing
 from aggregator.operations.health.incident import Incident, load_incidents
 from aggregator.operations.metrics.lag import Lag
 from aggregator.query.nodes import Everything
@@ -161,6 +163,8 @@ def _archive_metrics(folder: Path) -> Iterator[Metric]:
         files.add_metric([part], len(sizes))
         size.add_metric([part], sum(sizes))
     yield from (files, size)
+    free_bytes = shutil.disk_usage(nearest_existing(folder)).free
+    yield GaugeMetricFamily("aggregator_disk_free_bytes", "Free space on the disk of the archive.", value=free_bytes)
 
 
 def _file_sizes(paths: Iterable[Path]) -> Iterator[int]:

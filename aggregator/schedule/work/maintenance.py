@@ -48,7 +48,7 @@ def newcomers(index: Index, config: Config, now: datetime) -> str:
 
 
 def health(index: Index, config: Config, now: datetime, open_sites: Collection[str] | None = None) -> str:
-    """Check all sites, and report opened and resolved incidents. open_sites: as for `check_health`."""
+    """Check all sites and the disk, and report opened and resolved incidents. open_sites: as for `check_health`."""
     report = check_and_notify(index, config, now, open_sites)
     return f"{len(report.opened)} incidents opened, {len(report.resolved)} resolved, {report.still_open} still open"
 
@@ -59,10 +59,10 @@ def compaction(index: Index, config: Config, now: datetime) -> str:
     return f"{before} archive files {'packed' if config.archive_packing else 'merged'} into {after}"
 
 
-def retention(index: Index, config: Config, now: datetime) -> str:
-    """Delete what is older than the settings allow."""
+def retention(index: Index, config: Config, now: datetime, deleted_runs: int = 0) -> str:
+    """Delete what is older than the settings allow. deleted_runs: those deleted before the job had its lease."""
     result = apply_retention(index, config, now)
-    return f"{pluralize(result.runs, 'run')} and {pluralize(result.stories, 'story', 'stories')} removed"
+    return f"{pluralize(deleted_runs + result.runs, 'run')} and {pluralize(result.stories, 'story', 'stories')} removed"
 
 
 def wikidata(index: Index, config: Config, now: datetime) -> str:

@@ -6,6 +6,7 @@ from importlib.resources import files
 
 from fastapi import APIRouter, Response
 
+from aggregator.operations.health.incident import load_incidents
 from aggregator.schedule.status import load_delivery_status
 from aggregator.service.context import AppContext
 from aggregator.watch.status import load_deliveries
@@ -41,6 +42,7 @@ def render_private_page(
         "notice": "",
         "errors": (),
         "load_delivery_status": partial(load_delivery_status, context.index, context.config, context.now()),
+        "load_incidents": partial(load_incidents, context.index),
         "load_deliveries": partial(load_deliveries, context.index, session.key.name if session else ""),
     }
     response = render_page(f"manage/{template}", context, status, **(defaults | values))

@@ -6,6 +6,8 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from aggregator.index import Index
+from aggregator.operations.health import check_health
+from aggregator.operations.health.disk import DiskForecast
 from tests.support.browser import PHONE, KeyboardUser, open_page
 from tests.support.job_history import record_job_run
 from tests.support.watches import make_outlet_story
@@ -94,6 +96,18 @@ def test_enter_in_the_address_field_sends_the_test(keyboard: KeyboardUser, site:
     keyboard.type("Send a test to", "readers@example.org")
     keyboard.activate(keyboard.page.locator(":focus"))
     expect(keyboard.page.get_by_role("status")).to_contain_text("A test was sent")
+
+
+def test_only_editors_see_that_the_disk_fills_up(keyboard: KeyboardUser, site: str, index: Index) -> None:
+    check_health(index, NOW.now, disk=DiskForecast("/srv", 9 << 30, 900 << 20, 10))
+    warning = keyboard.page.get_by_role("region", name="Disk space")
+    keyboard.page.goto(f"{site}/editor")
+    expect(warning).to_have_count(0)
+    keyboard.sign_in(index, "review")
+    expect(warning).to_contain_text("10 days left")
+    check_health(index, NOW.now, disk=DiskForecast("/srv", 9 << 30, 0, None))
+    keyboard.page.reload()
+    expect(warning).to_have_count(0)
 
 
 def test_the_list_of_watches_says_whether_alerts_are_going_out(keyboard: KeyboardUser, site: str, index: Index) -> None:
