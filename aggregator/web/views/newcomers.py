@@ -10,7 +10,6 @@ from functools import lru_cache
 from itertools import islice
 
 from aggregator.errors import BadGazetteer, BadInput
-from aggregator.index import Index
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.changes.review import Review
@@ -77,12 +76,12 @@ def find_newcomers(context: AppContext, limit: int) -> tuple[NewcomerSummary, ..
 
 
 def _load_proposals(context: AppContext) -> Proposals:
-    cache = _get_proposal_cache(context.index, time.monotonic() // PROPOSALS_TTL_S)
+    cache = _get_proposal_cache(context.config.index, time.monotonic() // PROPOSALS_TTL_S)
     return Proposals(context.index, context.gazetteer, cache)
 
 
 @lru_cache(maxsize=1)
-def _get_proposal_cache(index: Index, period: float) -> dict[str, CachedProposal]:
+def _get_proposal_cache(index_address: str, period: float) -> dict[str, CachedProposal]:
     """Unlike the cache of the context, it outlasts writes and decisions."""
     return {}
 
