@@ -2,6 +2,7 @@
 
 import importlib
 import json
+import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from ipaddress import ip_network
@@ -238,6 +239,13 @@ def _resolve_channel(channel: str, base: Path) -> str:
         with suppress(RuntimeError):  # an unknown ~user, which is reported when the channel is used
             return f"file:{base / Path(folder).expanduser()}"
     return channel
+
+
+def reload_config() -> Config:
+    """Like `Config.load`, but notices edits of the settings since this process started. Raises BadSetting."""
+    for name in [name for name in tuple(sys.modules) if name.partition(".")[0] == "settings"]:
+        del sys.modules[name]
+    return Config.load()
 
 
 def _parse_json(text: str, example: str) -> Any:

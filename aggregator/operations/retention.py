@@ -13,7 +13,8 @@ from aggregator.archive.rewriting import delete_leftovers
 from aggregator.archive.runs import DONE
 from aggregator.archive.runs import RUN_NAME_FORMAT as RUN_NAME_FORMAT
 from aggregator.config import Config
-from aggregator.errors import ArchiveFull, IndexUnavailable
+from aggregator.config.settings import reload_config
+from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.index.forwarding import delete_dead_ends
 from aggregator.operations.disks import nearest_existing
@@ -56,13 +57,19 @@ def free_space_on_failure(config: Config) -> Iterator[None]:
     try:
         yield
     except (ArchiveFull, IndexUnavailable):
-        with suppress(OSError):
+        with suppress(OSError, BadSetting):
             usage = shutil.disk_usage(nearest_existing(config.archive_dir))
-            if config.jobs.get("retention") and usage.free < LOW_FREE_SHARE * usage.total:
-                runs, size_bytes = delete_old_runs(config, datetime.now(UTC))
-                if runs:
-                    log.warning("the disk is full, so expired pages were deleted runs=%d bytes=%d", runs, size_bytes)
+            if usage.free < LOW_FREE_SHARE * usage.total:
+                _free_space(reload_config())  # ARCHIVE_DAYS may have changed while the scheduler ran
         raise
+
+
+def _free_space(config: Config) -> None:
+    if not config.jobs.get("retention"):
+        return
+    runs, size_bytes = delete_old_runs(config, datetime.now(UTC))
+    if runs:
+        log.warning("the disk is full, so expired pages were deleted runs=%d bytes=%d", runs, size_bytes)
 
 
 def delete_old_runs(config: Config, now: datetime, *, dry_run: bool = False) -> tuple[int, int]:

@@ -1,5 +1,6 @@
 """Commands tell when the disk will be full, and free space even if the index can't be opened."""
 
+import sys
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
@@ -23,6 +24,8 @@ def files(run: CliRunner, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> li
 
 @pytest.fixture
 def disk(monkeypatch: pytest.MonkeyPatch) -> SimpleNamespace:
+    for name in [name for name in sys.modules if name.partition(".")[0] == "settings"]:
+        monkeypatch.setitem(sys.modules, name, sys.modules[name])  # restores them after a reload
     usage = SimpleNamespace(total=40 << 30, free=0)
     monkeypatch.setattr("shutil.disk_usage", lambda _: usage)
     return usage
@@ -44,6 +47,17 @@ def test_expired_pages_are_deleted_without_the_index(
     (tmp_path / "db").touch()
     assert "INDEX" in run(*command.split()).stderr
     assert [path.exists() for path in files] == [False, True]
+
+
+@pytest.mark.usefixtures("disk")
+def test_a_limit_that_is_no_longer_in_the_settings_deletes_nothing(
+    run: CliRunner, files: list[Path], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delenv("AGGREGATOR_ARCHIVE_DAYS")
+    monkeypatch.setattr("settings.ARCHIVE_DAYS", 10)
+    (tmp_path / "db").touch()
+    assert run("job", "--due").returncode == 1
+    assert all(path.exists() for path in files)
 
 
 def test_another_failure_of_the_index_deletes_nothing(
