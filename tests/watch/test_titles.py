@@ -5,7 +5,6 @@ from typing import Any
 
 import pytest
 
-from aggregator.errors import BadInput
 from aggregator.watch import WatchQueryParser, get_watch, pause_watch, update_watch
 from aggregator.watch.checks import preview
 from aggregator.watch.query_warnings import query_warnings
@@ -128,10 +127,12 @@ def test_a_weekly_watch_takes_any_number_of_people(subscriber: Subscriber) -> No
     assert stories == 1
 
 
-def test_another_tools_operator_is_refused_but_a_stored_watch_with_it_runs(subscriber: Subscriber) -> None:
-    query = '"lantern bay" NEAR/5 lantern'
-    with pytest.raises(BadInput, match="NEAR/5"):
-        WatchQueryParser.from_config(subscriber.config, NOON).parse(query)
+@pytest.mark.parametrize(
+    "query",
+    ['"lantern bay" NEAR/5 lantern', '"lantern bay" not lantern', '"lantern bay *"', '"lantern bay" NOT W/3 lantern'],
+)
+def test_another_tools_operator_is_accepted_with_a_note(subscriber: Subscriber, query: str) -> None:
+    assert len(WatchQueryParser.from_config(subscriber.config, NOON).parse(query).notes) == 1
     subscriber.watch(query=query)
     assert list_alerts(subscriber) == {SHOW.title}
 
