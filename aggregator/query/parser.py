@@ -25,6 +25,7 @@ from aggregator.query.lucene import parse_lucene
 from aggregator.query.names import MAX_NAME_WORDS, OPERATORS, group_names
 from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Phrase, Prefix, TextField, Words, any_of
 from aggregator.query.normalize import QUOTED_WILDCARD, normalize_query, note_foreign_syntax
+from aggregator.query.precedence import apply_precedence
 from aggregator.query.stop_words import drop_stop_words_at_operators
 
 MAX_QUERY_CHARS = 4_000
@@ -135,10 +136,7 @@ class _TreeBuilder:
 
     def _convert(self, item: tree.Item, field: TextField | None, depth: int) -> Node | None:
         _check_depth(depth)
-        match item:
-            case tree.OrOperation(operands=(*others, tree.UnknownOperation(operands=(last, *signed)))):
-                # luqum reads `a OR b -c` as `a OR (b -c)`, unlike `a OR b NOT c`.
-                return self._convert(tree.AndOperation(tree.OrOperation(*others, last), *signed), field, depth)
+        match item := apply_precedence(item):
             case tree.OrOperation():
                 return _join_or([self._convert(part, field, depth + 1) for part in self._exempt_names(item)])
             case tree.BaseOperation():
@@ -269,7 +267,7 @@ class _TreeBuilder:
     def _convert_keyword(self, name: str, item: tree.Item, depth: int) -> Node | None:
         """Convert the value of a keyword or person field, which can be a group with operators."""
         _check_depth(depth)
-        match item:
+        match item := apply_precedence(item):
             case tree.Word() | tree.Phrase():
                 return self._resolve(name, _unquote(item))
             case tree.BaseGroup():
@@ -281,6 +279,9 @@ class _TreeBuilder:
                 return self._resolve(name, " ".join(map(_unquote, item.operands)))
             case tree.BaseOperation():
                 parts = [self._convert_keyword(name, part, depth + 1) for part in self._exempt_names(item)]
+                if isinstance(item, tree.UnknownOperation):  # any of the values, and none of the excluded ones
+                    exclusions = [part for part in parts if isinstance(part, Not)]
+                    return _join_and([_join_or([part for part in parts if part not in exclusions]), *exclusions])
                 return _join_and(parts) if isinstance(item, tree.AndOperation) else _join_or(parts)
         return self._fall_back_to_words(item, f"{name}: takes a word or a phrase")
 
