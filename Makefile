@@ -28,8 +28,8 @@ test-quick: $(VENV)/test  ## run the tests that open no socket and start no proc
 test-read-only:  ## install the wheel read-only for PYTHON, and use it as an unprivileged user
 	.ci/read-only $(PYTHON)
 
-fuzz: $(VENV)/test  ## run the property tests on new examples; SECONDS=600 sets the duration
-	$(BIN)/python -m tests.fuzz $(SECONDS)
+fuzz: $(VENV)/test  ## run all property tests on new examples; SECONDS=600 repeats them for that long
+	$(BIN)/python -m tests.fuzz $(or $(SECONDS),60) $(ARGS)
 
 PARALLEL := --numprocesses=4 --dist=loadfile --no-loadscope-reorder
 # Not --quiet: it would let broken links pass. The variable turns off a notice of the theme; see docs/why.md.

@@ -2,12 +2,14 @@
 
 import gc
 import os
+import random
+import shutil
 from collections.abc import Generator, Iterator
 from contextlib import ExitStack, closing
 from pathlib import Path
 
 import pytest
-from hypothesis import HealthCheck, settings
+from hypothesis import settings
 
 from aggregator.attribution import Attributor, Outlets, load
 from aggregator.index import Index, open_index
@@ -16,10 +18,28 @@ from tests.elasticsearch_server import Missing
 from tests.elasticsearch_server.distribution import ELASTICSEARCH, OPENSEARCH, Distribution
 from tests.elasticsearch_server.selection import SCOPES, deselect_opensearch_tests
 from tests.elasticsearch_server.session import find_memory_folder, server
+from tests.support.fuzzing import PROFILE
 from tests.support.skipping import skip_unless_ci
 
 if MEMORY := find_memory_folder():  # an index waits for the disk at each write
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(MEMORY))
+
+# It takes the place of the user's cache. Gazetteers stay in it, because each takes seconds to build.
+CACHE = Path(__file__).parents[1] / ".pytest_cache" / "user"
+IS_FIRST_PROCESS = os.environ.get("XDG_CACHE_HOME") != str(CACHE)
+os.environ["XDG_CACHE_HOME"] = str(CACHE)
+
+
+def pytest_unconfigure() -> None:
+    """Delete the window files of the tests' indexes."""
+    if IS_FIRST_PROCESS:
+        shutil.rmtree(CACHE / "celebrity-aggregator" / "windows", ignore_errors=True)
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """`make fuzz` selects by the marker that Hypothesis gives to its own tests."""
+    if "rng" in getattr(item, "fixturenames", ()):
+        item.add_marker("hypothesis")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -61,8 +81,13 @@ def attributor(outlets: Outlets) -> Attributor:
     return Attributor(outlets)
 
 
-# An example that waits for a busy machine is no failure.
-settings.register_profile("tests", deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@pytest.fixture
+def rng(pytestconfig: pytest.Config) -> random.Random:
+    """For a property test that draws its own examples. Only `make fuzz` changes the seed."""
+    return random.Random(pytestconfig.getoption("hypothesis_seed") or 1)
+
+
+settings.register_profile("tests", PROFILE)
 settings.load_profile("tests")
 
 SMALL_GAZETTEER = {

@@ -12,7 +12,9 @@ from collections.abc import Generator
 from typing import Any, NoReturn
 
 import pytest
-from hypothesis import HealthCheck, settings
+from hypothesis import settings
+
+from tests.support.fuzzing import PROFILE
 
 EXAMPLES = 10  # per property test; `make test` tries 100
 SKIP_REASON = "opens a socket or starts a process; `make test` runs it"
@@ -80,9 +82,7 @@ def is_caused_by_guard(error: BaseException | None) -> bool:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Guard all tests of this run, and try fewer examples of each property."""
-    settings.register_profile(
-        "quick", max_examples=EXAMPLES, deadline=None, suppress_health_check=[HealthCheck.too_slow]
-    )
+    settings.register_profile("quick", PROFILE, max_examples=EXAMPLES)
     settings.load_profile("quick")
     config.option.markexpr = config.option.markexpr or "not elasticsearch"
     guard = Guard()

@@ -1,6 +1,5 @@
 """Property tests of extraction on broken markup."""
 
-from datetime import timedelta
 
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
@@ -29,8 +28,6 @@ PIECE = st.one_of(
 MARKUP = st.lists(PIECE, max_size=60).map("".join)
 SETTINGS = settings(
     max_examples=settings.default.max_examples,
-    deadline=timedelta(seconds=2),
-    derandomize=True,
     database=None,
     suppress_health_check=list(HealthCheck),
 )

@@ -18,8 +18,7 @@ from tests.support.newsroom import NOON
 from tests.support.webhooks import run_webhook_server
 
 
-def test_errors_logs_and_messages_hide_any_password(capsys: pytest.CaptureFixture[str]) -> None:
-    rng = random.Random(1)
+def test_errors_logs_and_messages_hide_any_password(capsys: pytest.CaptureFixture[str], rng: random.Random) -> None:
     for _ in range(200):
         user, marks = rng.choice(["ada", "ada@example.org", ""]), "".join(rng.choices("@:/?#%'é1", k=3))
         text = f"cannot reach https://{user}:tide{marks}tide@host.example/feed today"

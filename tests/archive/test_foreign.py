@@ -88,8 +88,7 @@ def test_damage_is_reported_after_the_pages_before_it(
     assert [page.body for page in pages] == [BODY] * page_count
 
 
-def test_random_damage_raises_no_other_error(tmp_path: Path) -> None:
-    rng = random.Random(1)
+def test_random_damage_raises_no_other_error(tmp_path: Path, rng: random.Random) -> None:
     for _ in range(400):
         data = bytearray(rng.choice((b"".join(RECORDS), make_warc_gz(*RECORDS), make_wacz(b"".join(RECORDS)))))
         start = rng.randrange(len(data))

@@ -56,7 +56,7 @@ def test_a_similar_story_weeks_later_starts_a_new_event() -> None:
     assert [assignments[story.id] for story in stories] == ["trial0"] * 4 + ["trial4"] * 4 + ["trial8"] * 4
 
 
-@settings(max_examples=min(60, settings.default.max_examples), deadline=None)
+@settings(max_examples=min(60, settings.default.max_examples))
 @given(st.randoms(use_true_random=False), st.integers(1, 16))
 def test_events_do_not_depend_on_order_or_batch_size(rng: random.Random, size: int) -> None:
     shuffled = rng.sample(STREAM, len(STREAM))

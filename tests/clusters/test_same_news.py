@@ -35,7 +35,7 @@ def test_only_a_copy_has_the_same_news(case):
     assert has_same_news(first, second) == has_same_news(second, first) == (case in COPIES)
 
 
-@settings(derandomize=True, max_examples=50)
+@settings(max_examples=50)
 @given(st.text(), st.text(), st.text())
 def test_the_same_text_has_the_same_news_under_any_headline(top, title, other_title):
     body = f"{OPENING} {top}\n\n{BACKGROUND}"

@@ -51,8 +51,7 @@ def test_many_small_events_of_a_thread_outweigh_one_that_is_a_little_larger() ->
     assert line_up(events, 1)[0].id == "t0"
 
 
-def test_every_event_is_in_the_line_up_once() -> None:
-    rng = random.Random(1)
+def test_every_event_is_in_the_line_up_once(rng: random.Random) -> None:
     for _ in range(100):
         events = [
             make_weighted_event(str(n), rng.randrange(4), rng.choice([None, "x", "y"]))

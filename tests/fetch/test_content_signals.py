@@ -39,8 +39,7 @@ def test_the_longest_matching_path_wins_and_a_tie_is_a_denial() -> None:
     assert allows(signals, "https://quay.example/", "ai-train")
 
 
-def test_paths_match_as_in_robots_txt() -> None:
-    rng = random.Random(1)
+def test_paths_match_as_in_robots_txt(rng: random.Random) -> None:
     for _ in range(1000):
         pattern = "/" + "".join(rng.choices("ab*", k=rng.randrange(5))) + rng.choice(("", "$"))
         url = "https://quay.example/" + "".join(rng.choices("ab", k=rng.randrange(6)))

@@ -27,6 +27,9 @@ def pick(choices, position):
     return choices[position % len(choices)]
 
 
+pytestmark = pytest.mark.hypothesis
+
+
 class Histories(RuleBasedStateMachine):
     def __init__(self, folder, address):
         super().__init__()

@@ -117,7 +117,7 @@ def test_too_many_absences_at_once_are_ignored(index: Index) -> None:
     assert search_by_mark(index, "removed") == {story.id for story in stories[1:]}
 
 
-@settings(max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=10, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(actions=st.lists(st.sampled_from("pq!"), min_size=1, max_size=5), data=st.data())
 def test_the_outcome_does_not_depend_on_the_order_of_texts_and_absences(
     index: Index, actions: list[str], data: st.DataObject

@@ -119,8 +119,7 @@ def test_a_text_that_consists_only_of_matches_is_highlighted_quickly() -> None:
     assert measure_effort(lambda: highlight(text, query)) < 25  # measured: 3
 
 
-def test_the_sentence_with_a_name_always_has_the_name_and_fits() -> None:
-    rng = random.Random(1)
+def test_the_sentence_with_a_name_always_has_the_name_and_fits(rng: random.Random) -> None:
     for _ in range(300):
         before, after = (
             "".join(rng.choices(["word ", "x" * 50, ". So ", "\n", START], k=rng.randrange(30))) for _ in range(2)

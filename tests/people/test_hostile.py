@@ -83,7 +83,7 @@ _PARTS = (
 _UNUSUAL_CHARACTERS = st.sampled_from("\u00ad\u200b\u200d\u2060\ufeff\u0301👩🏽İß")
 
 
-@settings(max_examples=3 * settings.default.max_examples, deadline=None)
+@settings(max_examples=3 * settings.default.max_examples)
 @given(
     *[st.lists(st.one_of(st.sampled_from(_PARTS), _UNUSUAL_CHARACTERS, st.just(" "), st.characters()), max_size=8)] * 2
 )

@@ -38,7 +38,7 @@ def test_only_an_occupation_beside_the_name_counts(title, occupation, expected):
     assert judge(title, occupation) is expected
 
 
-@settings(derandomize=True, max_examples=50)
+@settings(max_examples=50)
 @given(st.text(max_size=60))
 def test_nothing_that_an_editor_types_matches_a_bare_name(occupation):
     assert judge("NAME", occupation) is None

@@ -199,7 +199,7 @@ def test_a_language_is_stored_as_its_code(code: str | None, spellings: tuple[str
     assert {parse_language(spelling) for spelling in spellings} == {code}
 
 
-@settings(derandomize=True, max_examples=50)
+@settings(max_examples=50)
 @given(strategies.text("[]{}'\", ;\\-Aden1", max_size=30))
 def test_any_text_gives_clean_names_and_a_code_or_none(text: str) -> None:
     assert all(name and name == name.strip() for name in parse_authors(text))

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import os
 import shutil
 import sys
 from collections.abc import Callable, Coroutine
@@ -123,7 +124,10 @@ def test_the_command_serves_over_stdin_and_stdout(demo: Path) -> None:
         command = StdioServerParameters(
             command=sys.executable,
             args=["-m", "aggregator", "mcp", "--index", f"embedded:{demo / 'var/index'}"],
-            env={"PYTHONPATH": str(Path(aggregator.__file__).parents[1])},
+            env={
+                "PYTHONPATH": str(Path(aggregator.__file__).parents[1]),
+                "XDG_CACHE_HOME": os.environ["XDG_CACHE_HOME"],
+            },
             cwd=demo,
         )
         async with mcp.Client(command) as client:

@@ -35,7 +35,7 @@ def test_ordinary_words_stay_words(text: str) -> None:
     assert (parse(text).node, parse(text).notes) == (Words(text.replace("| ", "")), ())
 
 
-@settings(derandomize=True, max_examples=100)
+@settings(max_examples=100)
 @given(st.lists(st.sampled_from(["and", "not", "|", "NEAR/5", "(", ")", "boat"]), min_size=1))
 def test_nothing_in_quotes_is_an_operator(words: list[str]) -> None:
     phrase = f'"{" ".join(words)}"'

@@ -23,14 +23,14 @@ def letters(text: str) -> str:
     return re.sub(r"\W", "", text)
 
 
-@settings(derandomize=True, max_examples=200)
+@settings(max_examples=200)
 @given(st.lists(st.text("abcdenot", min_size=1, max_size=12), min_size=1, max_size=6))
 def test_every_spelling_of_a_phrase_has_its_letters(words):
     text = " ".join(words)
     assert {letters(other) for other in list_spellings(add_spellings(Phrase(text, is_exact=True)))} <= {letters(text)}
 
 
-@settings(derandomize=True, max_examples=200)
+@settings(max_examples=200)
 @given(st.text(max_size=300), st.booleans())
 def test_any_text_has_a_bounded_number_of_spellings(text, is_quoted):
     node = Phrase(text * 3, is_exact=True) if is_quoted else Words(text * 3)

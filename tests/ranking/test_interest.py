@@ -53,8 +53,7 @@ def test_a_name_is_no_feature():
     assert extract_features(hers, GAZETTEER) == extract_features(his, GAZETTEER)
 
 
-def test_any_headline_gets_a_positive_weight():
-    rng = random.Random(1)
+def test_any_headline_gets_a_positive_weight(rng: random.Random):
     for length in (0, 1, 5, 50, 5_000):
         title = " ".join(rng.choices([*TRAILER.split(), "Zora Quill", "²", "\t", "?", "新", "\0"], k=length))
         assert 0 < weigh(title) < math.inf

@@ -59,8 +59,7 @@ def test_a_headline_story_without_a_declaration_has_a_language() -> None:
     assert reading_from_headline(make_page(""), headline).story.language == "en"
 
 
-def test_any_mixture_of_words_gives_a_known_code_or_none() -> None:
-    rng = random.Random(0)
+def test_any_mixture_of_words_gives_a_known_code_or_none(rng: random.Random) -> None:
     words = [*" ".join(TEXTS.values()).split(), "\0", "\ud800", "İ", "42"]
     for _ in range(100):
         text = " ".join(rng.choices(words, k=rng.randrange(60)))

@@ -60,7 +60,7 @@ def test_retagging_removes_a_stored_false_mark() -> None:
     assert retag(stored, stored) == story
 
 
-@settings(derandomize=True, max_examples=50)
+@settings(max_examples=50)
 @given(st.text("abcXYZ019 |:é", max_size=30), st.integers(0, 2))
 def test_a_short_label_anywhere_is_no_change_of_the_prose(label, position):
     paragraphs = ["Zora Quill has bought an old mill by the river.", "She plans to grind her own flour there."]

@@ -133,7 +133,7 @@ def open_copy(index: Index, address: str) -> Iterator[Index]:
 
 
 @pytest.mark.elasticsearch
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=150)
 @given(QUERIES)
 def test_both_backends_return_the_same_results_for_any_query(small_searchers: tuple[Searcher, ...], text: str) -> None:
     embedded, elastic = (
@@ -145,7 +145,7 @@ def test_both_backends_return_the_same_results_for_any_query(small_searchers: tu
     assert result_ids(embedded) == result_ids(elastic)
 
 
-@settings(max_examples=3 * settings.default.max_examples, deadline=None)
+@settings(max_examples=3 * settings.default.max_examples)
 @given(QUERIES)
 def test_any_query_returns_results_and_every_note_is_a_sentence(small_index: Index, text: str) -> None:
     result = Searcher(small_index, lambda: GAZETTEER, LOOKUP).find(SearchRequest(text, Search(highlighted=True)))
@@ -155,7 +155,7 @@ def test_any_query_returns_results_and_every_note_is_a_sentence(small_index: Ind
 
 
 @pytest.mark.elasticsearch
-@settings(max_examples=250, deadline=None)
+@settings(max_examples=250)
 @given(QUERIES, st.booleans())
 def test_both_backends_find_the_same_among_hundreds_of_stories(
     large_searchers: tuple[Searcher, ...], text: str, is_by_event: bool
@@ -172,7 +172,7 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
 
 
 @pytest.mark.elasticsearch
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(QUERIES)
 def test_both_backends_count_the_same_by_relevance(large_searchers: tuple[Searcher, ...], text: str) -> None:
     embedded, elastic = (searcher.find(SearchRequest(text, Search(limit=5))).response for searcher in large_searchers)
@@ -180,7 +180,7 @@ def test_both_backends_count_the_same_by_relevance(large_searchers: tuple[Search
     assert bool(embedded.next) == bool(elastic.next)
 
 
-@settings(max_examples=2 * settings.default.max_examples, deadline=None)
+@settings(max_examples=2 * settings.default.max_examples)
 @given(QUERIES)
 def test_no_query_raises_and_the_number_of_hits_equals_the_total(large_index: Index, text: str) -> None:
     result = make_searcher(large_index).find(SearchRequest(text, Search(limit=500)))

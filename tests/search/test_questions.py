@@ -54,8 +54,7 @@ def test_only_a_whole_question_asks_for_a_happening(text: str, kind: str | None)
     assert (question and question.kind) == kind
 
 
-def test_any_words_give_a_known_happening_or_none() -> None:
-    rng = random.Random(7)
+def test_any_words_give_a_known_happening_or_none(rng: random.Random) -> None:
     words = ["who", "is", "new", "broke", "up", "babies", "legal", "trouble", "(", "’", "", "死", "\ud800"]
     questions = [
         find_question(rng.choices(words, k=rng.randint(0, 4)), has_name=rng.random() < 0.5) for _ in range(2000)

@@ -1,12 +1,18 @@
-"""Hypothesis settings for the tests that `python -m tests.fuzz` can run for longer."""
+"""Hypothesis settings that try the same examples on every run, except under `python -m tests.fuzz`."""
 
 import os
-from datetime import timedelta
 
 from hypothesis import HealthCheck, settings
 
 EXAMPLES_VARIABLE = "FUZZ_EXAMPLES"
 DEFAULT_EXAMPLES = 40
+PROFILE = settings(
+    settings.get_profile("default"),  # with CI set, Hypothesis would start from another profile
+    derandomize=EXAMPLES_VARIABLE not in os.environ,
+    database=None,
+    deadline=None,  # an example that waits for a busy machine is no failure
+    suppress_health_check=[HealthCheck.too_slow],
+)
 
 
 def fuzz_settings() -> settings:
@@ -14,8 +20,5 @@ def fuzz_settings() -> settings:
     requested_examples = int(os.environ.get(EXAMPLES_VARIABLE, 0))
     return settings(
         max_examples=requested_examples or min(DEFAULT_EXAMPLES, settings.default.max_examples),
-        derandomize=not requested_examples,
-        database=None,
-        deadline=timedelta(seconds=5),
         suppress_health_check=list(HealthCheck),
     )

@@ -55,7 +55,7 @@ def read_text(tmp_path: Path, text: str) -> list[object]:
     return [line.fields for line in read_json_records(tmp_path / "file", lambda record: "title" in record)]
 
 
-@settings(max_examples=40, derandomize=True, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=40, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(title=strategies.text('a ,]}"\\'))
 def test_a_comma_after_the_last_item_is_ignored_except_in_a_string(tmp_path: Path, title: str) -> None:
     assert read_text(tmp_path, f'[\n{{"title": {dumps(title)}, }},\n{dumps(BO)},\n]') == [{"title": title}, BO]

@@ -28,7 +28,7 @@ def test_a_line_break_always_ends_a_sentence():
     ]
 
 
-@settings(derandomize=True, max_examples=100)
+@settings(max_examples=100)
 @given(st.text("aA1 .!\n”"))
 def test_only_whitespace_is_lost(text):
     sentences = split_sentences(text)

@@ -14,6 +14,7 @@ from aggregator.index import Index
 from aggregator.web.requests import api_keys
 from tests.support.web import NOW, add_stories, make_app, make_sample_stories
 
+pytestmark = pytest.mark.hypothesis
 MAX_EXAMPLES = max(50, 3 * settings.default.max_examples // 2)
 
 
@@ -23,9 +24,7 @@ def fuzz_api(app: FastAPI, headers: dict[str, str] | None = None) -> set[int]:
     statuses: set[int] = set()
 
     @given(case=schema.as_strategy())
-    @settings(
-        max_examples=MAX_EXAMPLES, deadline=None, derandomize=True, database=None, suppress_health_check=[*HealthCheck]
-    )
+    @settings(max_examples=MAX_EXAMPLES, database=None, suppress_health_check=[*HealthCheck])
     def check_response(case: "Case[Any]") -> None:
         excluded: list[Any] = [positive_data_acceptance]  # a schema can't describe dates in natural language
         statuses.add(case.call_and_validate(headers=headers, excluded_checks=excluded).status_code)

@@ -13,9 +13,8 @@ from tests.support.stories import make_story
 
 
 @pytest.mark.parametrize("letters", ["abc", "aж1", "𐐨𐐩a"])
-def test_a_fuzzy_word_finds_exactly_the_similar_ones(tmp_path, monkeypatch, letters):
+def test_a_fuzzy_word_finds_exactly_the_similar_ones(tmp_path, monkeypatch, letters, rng: random.Random):
     monkeypatch.setattr("aggregator.index.embedded.fuzzy.MIN_STORIES_FOR_PATTERNS", 0)
-    rng = random.Random(1)
     short = {"".join(rng.choices(letters, k=rng.randint(1, 6))) for _ in range(150)}
     vocabulary = sorted({*short, *(letters * 10 + ending for ending in ("", "a", "aa", "aaa"))})
     with closing(EmbeddedIndex(tmp_path)) as index:

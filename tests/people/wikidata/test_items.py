@@ -39,8 +39,7 @@ def test_a_qualified_statement_is_ignored() -> None:
     assert load_item("Q8413").died == 337
 
 
-def test_a_damaged_entity_never_raises() -> None:
-    rng = random.Random(1)
+def test_a_damaged_entity_never_raises(rng: random.Random) -> None:
     results = set()
     for _ in range(300):
         node: Any = copy.deepcopy(make_entity("Q1", "Mara Quill", 1970, "Q2"))
