@@ -1,6 +1,5 @@
 """Property tests of extraction on broken markup."""
 
-
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 

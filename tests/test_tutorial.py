@@ -4,6 +4,7 @@ import os
 import shlex
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -36,9 +37,19 @@ def run_outlets(example: Example, port: int, shell: Shell) -> Iterator[None]:
         process.wait()
 
 
-def test_the_commands_print_the_output_shown(tmp_path: Path) -> None:
+def test_the_commands_print_the_output_shown(tmp_path_factory: pytest.TempPathFactory) -> None:
+    day = datetime.now(UTC).date()
+    try:
+        follow_tutorial(tmp_path_factory.mktemp("tutorial"))
+    except AssertionError:
+        if datetime.now(UTC).date() == day:
+            raise
+        follow_tutorial(tmp_path_factory.mktemp("tutorial"))  # midnight has changed what "yesterday" means
+
+
+def follow_tutorial(folder: Path) -> None:
     port = find_free_ports(4)
-    shell = Shell(tmp_path, **SETTINGS)
+    shell = Shell(folder, **SETTINGS)
     with ExitStack() as outlets:
         for example in read_examples("docs/tutorial.md", port):
             if example.command.startswith("python -m aggregator.demo"):

@@ -1,6 +1,6 @@
 """Parsing and obeying robots.txt, including broken files."""
 
-from itertools import pairwise
+import time
 
 import pytest
 
@@ -120,10 +120,11 @@ def test_a_robots_txt_redirect_loop_allows_everything(
 
 def test_crawl_delay_applies_between_all_requests(fetcher: Fetcher, server: HostileServer) -> None:
     server.robots, server.crawl_delay = "delay", 0.3
+    start_s = time.monotonic()
     fetcher.fetch(*(server.url(f"/story?{n}") for n in range(3)), ALLOWED_PRIVATE_HOSTS=[server.address])
     times = [request.at_s for request in server.requests()]
     assert len(times) == 4
-    assert all(later - earlier > 0.25 for earlier, later in pairwise(times))
+    assert all(at_s - start_s > 0.29 * number for number, at_s in enumerate(times))  # load only makes them later
 
 
 def test_an_excessive_crawl_delay_is_capped(fetcher: Fetcher, server: HostileServer) -> None:

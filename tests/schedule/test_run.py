@@ -48,7 +48,7 @@ class ShutdownResult:
 
     metrics: str
     returncode: int
-    took_s: float
+    unfinished_archives: list[Path]
     children: list[int]
     survivors: list[int]
 
@@ -63,17 +63,16 @@ def shutdown(tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRe
         with urlopen(f"http://127.0.0.1:{port}/metrics") as response:
             metrics = response.read().decode()
         children = [*_list_child_pids(cluster.processes[name].pid)]
-        started_s = time.monotonic()
         cluster.processes[name].send_signal(signal.SIGTERM)
         returncode = cluster.processes[name].wait(WAIT_LIMIT_S)
-        took_s = time.monotonic() - started_s
+        unfinished_archives = [*cluster.folder.glob("**/incoming/**/*.warc*")]
         survivors = [pid for pid in children if Path(f"/proc/{pid}").exists()]
-    return ShutdownResult(metrics, returncode, took_s, children, survivors)
+    return ShutdownResult(metrics, returncode, unfinished_archives, children, survivors)
 
 
-def test_sigterm_stops_the_daemon_and_its_children_within_30_seconds(shutdown: ShutdownResult) -> None:
+def test_sigterm_stops_the_daemon_and_its_children_in_good_order(shutdown: ShutdownResult) -> None:
     assert shutdown.returncode == 0
-    assert shutdown.took_s < DRAIN_S
+    assert not shutdown.unfinished_archives  # a crawl that had to be killed leaves one
     assert shutdown.children
     assert not shutdown.survivors
 

@@ -10,9 +10,9 @@ from urllib.request import urlopen
 
 from aggregator.demo.outlets import FIRST_PORT, SITE_RENDERERS
 from tests.support import forked
+from tests.support.waiting import WAIT_LIMIT_S
 
 CONSOLE_BLOCK = re.compile(r"^```console\n(.*?)^```$", re.MULTILINE | re.DOTALL)
-TIMEOUT_S = 120
 VARYING_TEXT = {  # what differs from run to run, and its placeholder
     r"\d{4}-\d\d-\d\d": "DATE",
     r"(\w+day, )?\d\d? (January|February|March|April|May|June|July|August|\w+ber)( \d{4})?": "DATE",
@@ -76,7 +76,7 @@ class Shell:
             case ["cat", path]:
                 return (self.folder / path).read_text(encoding="utf-8")
             case ["curl", url]:
-                with urlopen(url, timeout=TIMEOUT_S) as response:
+                with urlopen(url, timeout=WAIT_LIMIT_S) as response:
                     return response.read().decode()
             case ["cd", path]:
                 self.folder = (self.folder / path).resolve(strict=True)
@@ -91,7 +91,7 @@ class Shell:
         with TemporaryFile() as file:
             process = forked.ForkedProcess(arguments, self.folder, self.environment, file, file)
             try:
-                status = process.wait(TIMEOUT_S)
+                status = process.wait(WAIT_LIMIT_S)
             finally:
                 process.kill()
             file.seek(0)

@@ -7,7 +7,6 @@ import subprocess
 import time
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime, timedelta
-from itertools import pairwise
 from pathlib import Path
 from threading import Event
 from types import TracebackType
@@ -207,15 +206,6 @@ def find_overlapping_crawls(site: PublishingSite) -> list[tuple[str, str]]:
         for position, before in enumerate(spans)
         for after in spans[position + 1 :]
         if after[0] < before[1]
-    ]
-
-
-def list_request_gaps_s(site: PublishingSite) -> list[float]:
-    """Return the intervals between consecutive requests of each crawl."""
-    return [
-        after.started_s - before.started_s
-        for requests in site.requests_by_process().values()
-        for before, after in pairwise(requests)
     ]
 
 

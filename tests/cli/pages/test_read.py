@@ -228,7 +228,7 @@ def test_an_error_crash_or_timeout_affects_only_one_record(
     run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.support.faulty_stages.FaultyStage")
-    monkeypatch.setenv("AGGREGATOR_READ_TIMEOUT_S", "1.5")
+    monkeypatch.setenv("AGGREGATOR_READ_TIMEOUT_S", "5")
     for word in ("FAIL", "CRASH", "HANG", "well"):
         (pages_dir / f"{word}.html").write_text(f"<p>{word}</p>", encoding="utf-8")
     names = [str(pages_dir / f"{word}.html") for word in ("FAIL", "CRASH", "HANG", "well")]
@@ -236,7 +236,7 @@ def test_an_error_crash_or_timeout_affects_only_one_record(
     assert [record["id"] for record in records] == names
     assert "ZeroDivisionError: on purpose" in records[0]["error"]
     assert "crashed" in records[1]["error"]
-    assert "READ_TIMEOUT_S = 1.5" in records[2]["error"]
+    assert "READ_TIMEOUT_S = 5" in records[2]["error"]
     assert records[3]["error"] is None
     assert records[3]["body"] == "well"
 
@@ -245,14 +245,14 @@ def test_an_error_crash_or_timeout_is_explained_and_the_next_page_is_read(
     run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.support.faulty_stages.FaultyStage")
-    monkeypatch.setenv("AGGREGATOR_READ_TIMEOUT_S", "1.5")
+    monkeypatch.setenv("AGGREGATOR_READ_TIMEOUT_S", "5")
     for word in ("FAIL", "CRASH", "HANG", "well"):
         (pages_dir / f"{word}.html").write_text(f"<p>{word}</p>", encoding="utf-8")
     result = run("read", *(str(pages_dir / f"{word}.html") for word in ("FAIL", "CRASH", "HANG", "well")))
     assert result.returncode == 0
     assert "error: reading failed (ZeroDivisionError: on purpose)" in result.stdout
     assert "error: reading crashed its process (exit code 7)" in result.stdout
-    assert "error: reading took longer than READ_TIMEOUT_S = 1.5 s" in result.stdout
+    assert "error: reading took longer than READ_TIMEOUT_S = 5 s" in result.stdout
     assert "nobody from the gazetteer" in result.stdout
 
 

@@ -35,8 +35,8 @@ def test_concurrent_requests_never_exceed_the_limit(fetcher: Fetcher, server: Ho
 
 
 def test_time_in_the_queue_does_not_count_towards_the_timeout(fetcher: Fetcher, server: HostileServer) -> None:
-    urls = [server.url(f"/slow?seconds=0.3&n={number}") for number in range(5)]
-    settings: dict[str, Any] = {"CONCURRENT_REQUESTS_PER_DOMAIN": 1, "DOWNLOAD_TIMEOUT": 1.2}
+    urls = [server.url(f"/slow?seconds=0.1&n={number}") for number in range(60)]
+    settings: dict[str, Any] = {"CONCURRENT_REQUESTS_PER_DOMAIN": 1, "DOWNLOAD_TIMEOUT": 5}
     result = fetcher.fetch(*urls, ALLOWED_PRIVATE_HOSTS=[server.address], **settings)
     assert {outcome.reason for outcome in result.outcomes.values()} == {None}
 
