@@ -18,7 +18,7 @@ from aggregator.digest.sections import build_entry, display_title
 from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index
 from aggregator.model import Story
-from aggregator.query.nodes import And, Between, Exact, any_of, wanted_values
+from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.ranking.describe import Member, choose_headline, describe, heat, main_thread
 from aggregator.ranking.developments import is_denial
 from aggregator.ranking.events import RankingCriteria, WeightedEvent, rank_stories
@@ -63,7 +63,7 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     """The day's events, the most important first. A cluster with only duplicates on that day is skipped."""
     language = main_language(day.stories)
     ranked = _rank(index, day, reader, language)
-    followed = set(wanted_values(day.query, "celebrity", "about")) if day.is_filtered else reader.followed
+    followed = day.followed if day.is_filtered else reader.followed
     known = [] if day.people else list(filter(None, index.get(day.shown)))
     news = list(drop_old_news(ranked, known, followed))
     clusters = {event.id: event.stories for event in news}

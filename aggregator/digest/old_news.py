@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
+from aggregator.people.unlisted import tag_unlisted
 from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS, is_denial, is_reversal
 from aggregator.ranking.events import WeightedEvent, group_by_event
 from aggregator.ranking.headline import topic_words
@@ -31,7 +32,7 @@ def drop_old_news(
 
 def with_major_news(stories: Iterable[Story], people: Collection[str]) -> tuple[Story, ...]:
     """Those that report the death, arrest, wedding or the like of one of these ids."""
-    return tuple(story for story in stories if people and is_major_news(story, people))
+    return tuple(story for story in stories if people and is_major_news(tag_unlisted(story, people), people))
 
 
 def _with_new_turn(stories: Sequence[Story], known: Sequence[Story], followed: Collection[str]) -> tuple[Story, ...]:

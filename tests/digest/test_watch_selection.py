@@ -11,6 +11,7 @@ from aggregator.digest.events import MAX_BRIEFS, MAX_EVENTS, MAX_WATCHED_PER_PER
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Everything, Exact, Node, Not, Words, any_of
+from aggregator.query.unknown_names import match_unknown_name
 from aggregator.ranking.reader import ReaderProfile
 from tests.support.digests import UTC_CLOCK
 from tests.support.headlines import make_tagged_story
@@ -82,6 +83,12 @@ def test_on_a_busy_day_one_outlet_is_enough_only_for_the_people_of_this_watch(in
 
 def test_major_news_of_a_followed_person_is_added_to_a_full_digest(index, store):
     assert list_items(send(index, store, ZORA, DIVORCE, *make_events(PLAIN, FULL + 1, outlets=3)))[FULL:] == ["divorce"]
+
+
+def test_a_followed_person_need_not_be_in_the_gazetteer(index, store):
+    story = make_tagged_story("divorce", "Ida Falk files for divorce", 1, happenings=("split",))
+    query = any_of([ZORA, match_unknown_name("Ida Falk")])
+    assert "divorce" in list_items(send(index, store, query, story, *make_events(PLAIN, FULL)))
 
 
 def test_the_general_digest_has_the_major_news_of_a_followed_person_too(index, store):
