@@ -13,6 +13,7 @@ from aggregator.happenings.news import (
     classify_happening,
     happening_mentions,
     has_classifier,
+    is_look_back,
     parse_opening,
     title_mentions,
 )
@@ -80,7 +81,7 @@ def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
     story = tag_unlisted(story, watched)
     about = frozenset(story.subject_ids)
     concerned = {*about, *(mention.person for mention in title_mentions(story))}.intersection(watched)
-    if story.promotion or (watched and not concerned):
+    if story.promotion or is_look_back(story.title) or (watched and not concerned):
         return []
     found = []
     for mention in (*happening_mentions(story), *_lawsuits_in_opening(story), *_denials(story), *_allegations(story)):

@@ -1,11 +1,13 @@
 """A headline that retells the past reports no news."""
 
+from dataclasses import replace
+
 import pytest
 
 from aggregator.happenings.news import is_look_back, news_happenings
 from aggregator.ranking.weight import news_weight
 from aggregator.watch.grave_news import find_grave_news
-from tests.support.happenings import make_labelled_story
+from tests.support.happenings import make_labelled_story, tag_and_label
 
 
 @pytest.mark.parametrize(
@@ -41,3 +43,9 @@ def test_a_look_back_keeps_its_topic_and_is_no_news(title):
 )
 def test_news_may_mention_the_past(title):
     assert not is_look_back(title)
+
+
+@pytest.mark.parametrize(("label", "is_urgent"), [("", True), ("Flashback: ", False)])
+def test_a_lawsuit_in_the_opening_of_a_look_back_is_not_urgent(label, is_urgent):
+    story = replace(make_labelled_story(f"{label}Odalys in trouble"), body="Odalys was sued by her former driver.")
+    assert bool(find_grave_news(tag_and_label(story), ())) is is_urgent
