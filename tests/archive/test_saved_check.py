@@ -38,16 +38,16 @@ def test_a_recording_is_a_standard_warc_file_and_is_read_back(tmp_path: Path, na
 
 
 @pytest.mark.parametrize("name", ["check.warc", "check.warc.gz"])
-def test_a_cut_or_changed_file_is_rejected_or_has_the_same_pages(tmp_path: Path, name: str) -> None:
+def test_a_cut_or_changed_file_is_rejected_or_has_the_same_pages(tmp_path: Path, name: str, rng: random.Random) -> None:
     path = tmp_path / name
     expected = describe(save_sample(path))
-    data, generator = path.read_bytes(), random.Random(1)
+    data = path.read_bytes()
     for length in range(0, len(data) - 8, 7):
         path.write_bytes(data[:length])
         with suppress(BadInput):
             assert describe(Recording.load(path)) == expected, length
     for _ in range(150):
-        place = generator.randrange(len(data))
+        place = rng.randrange(len(data))
         path.write_bytes(data[:place] + b"#" + data[place + 1 :])
         with suppress(BadInput):
             assert set(describe(Recording.load(path))) <= set(expected), place

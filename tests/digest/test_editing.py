@@ -39,8 +39,8 @@ def test_empty_edits_leave_the_digest_unchanged(index: Index, edition: Edition) 
     assert apply_edits(index, edition, NO_EDITS, CLOCK) == apply_stored_edits(index, edition, CLOCK) == edition
 
 
-def test_a_random_series_of_edits_gives_the_expected_order(index: Index, edition: Edition) -> None:
-    rng, edits, expected_ids = random.Random(42), NO_EDITS, list(item_ids(edition))
+def test_a_random_series_of_edits_gives_the_expected_order(index: Index, edition: Edition, rng: random.Random) -> None:
+    edits, expected_ids = NO_EDITS, list(item_ids(edition))
     for _ in range(40):
         event, action = rng.choice(expected_ids), rng.choice(("pin", "drop", -1, 1, -1, 1))
         position, before = expected_ids.index(event), list(expected_ids)

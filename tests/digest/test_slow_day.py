@@ -40,7 +40,7 @@ def test_one_report_of_a_death_outweighs_gossip_from_two_outlets() -> None:
     assert DEFAULT_READER.weigh([death], is_new=True) > DEFAULT_READER.weigh(gossip, is_new=True)
 
 
-def test_another_story_never_makes_an_event_lighter(index: Index) -> None:
+def test_another_story_never_makes_an_event_lighter(index: Index, rng: random.Random) -> None:
     kinds = [
         ("Harbour singer Zora Quill dies at 70", {"happenings": ("death",)}),
         ("Zora Quill bought an old mill by the river", {}),
@@ -48,7 +48,6 @@ def test_another_story_never_makes_an_event_lighter(index: Index) -> None:
         ("A review of the last album of the harbour choir", {}),
         ("Zora Quill's pillow is half price", {"promotion": "shopping"}),
     ]
-    rng = random.Random(1)
     criteria = RankingCriteria(fade=fade_from(day(3)))
     for _ in range(10):
         stories = [

@@ -1,6 +1,5 @@
 """Which happenings are the news of a headline, and whose they are."""
 
-import random
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -137,7 +136,7 @@ def test_a_split_mentioned_in_passing_is_old_unless_ongoing_or_reported_elsewher
     assert not find_old_splits([make_labelled_story("Odalys goes shopping amid divorce")])
 
 
-def test_random_headlines_give_consistent_results() -> None:
+def test_random_headlines_give_consistent_results(rng) -> None:
     words = [
         *",:-!'İ",
         *IDS_BY_FIRST_NAME,
@@ -153,7 +152,6 @@ def test_random_headlines_give_consistent_results() -> None:
         "pregnant",
         "person7",
     ]
-    rng = random.Random(1)
     for _ in range(500):
         story = make_labelled_story(rng.choice(("", " ")).join(rng.choices(words, k=rng.randrange(1, 90))))
         assert set(news_happenings(story, [TAVIAN.id])) <= set(news_happenings(story)) <= set(story.happenings)
