@@ -123,7 +123,7 @@ OPERATORS = (
     " -",
     " +",
     " or ",
-    " | ",
+    " || ",  # a single bar after five plain words ends a pasted headline
     ", ",
     " but not ",
     " except ",
@@ -144,6 +144,7 @@ def test_quoting_a_word_keeps_the_structure(operators, word):
         ("x AND NOT y OR z", "(x AND (NOT y)) OR z"),
         ("x OR y AND NOT z", "x OR (y AND (NOT z))"),
         ("Zora Quill -x OR Milo Vance OR z", "(Zora Quill -x) OR Milo Vance OR z"),
+        ("w AND x AND y | z", "(w AND x AND y) OR z"),
         ("w OR x -y OR z", "w OR (x -y) OR z"),
         ("w OR x AND y -z", "(w OR (x AND y)) -z"),
         ("author:(x OR y -z)", "author:(x OR y) -author:z"),
