@@ -14,7 +14,7 @@ from tests.support.changing_outlet import PEOPLE, ChangingOutlet
 from tests.support.fuzzing import EXAMPLES_VARIABLE
 from tests.support.history import open_history
 
-pytestmark = pytest.mark.usefixtures("small_gazetteer")
+pytestmark = [pytest.mark.hypothesis, pytest.mark.usefixtures("small_gazetteer")]
 
 MAX_POSTS = 5  # if more go missing at once, that counts as an outage
 POSITIONS = st.integers(0, MAX_POSTS - 1)
@@ -25,9 +25,6 @@ MINUTES = st.sampled_from((370, 70, 20, 1500))
 
 def pick(choices, position):
     return choices[position % len(choices)]
-
-
-pytestmark = pytest.mark.hypothesis
 
 
 class Histories(RuleBasedStateMachine):
@@ -115,8 +112,6 @@ def run_histories(folder, address, count):
     options = settings(
         max_examples=5 * count if is_fuzzing else count,
         stateful_step_count=8,
-        derandomize=not is_fuzzing,
-        database=None,
         phases=[Phase.generate],  # shrinking a history takes minutes
         report_multiple_bugs=False,
         suppress_health_check=list(HealthCheck),
