@@ -30,8 +30,9 @@ HAPPENINGS: Mapping[str, Happening] = {
     "birth": Happening("Babies", is_major=True, matter="child"),
     "dating": Happening("Dating talk"),
     "health": Happening("Health", matter="health"),
+    "miscarriage": Happening("Pregnancy loss", is_major=True, matter="child"),
     "feud": Happening("Feuds"),
     "award": Happening("Awards", is_personal=False),
     "release": Happening("Releases and tours", is_personal=False),
 }
-BROADER: Mapping[str, str] = {"arrest": "law", "lawsuit": "law"}
+BROADER: Mapping[str, str] = {"arrest": "law", "lawsuit": "law", "miscarriage": "health"}

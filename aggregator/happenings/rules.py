@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from aggregator.happenings.grammar import Headline, is_passive, is_verb
 from aggregator.happenings.patterns import section_pattern
 
-_OF_COUPLES = frozenset({"split", "engaged", "married", "pregnant", "birth", "dating"})
+_OF_COUPLES = frozenset({"split", "engaged", "married", "pregnant", "birth", "miscarriage", "dating"})
 _OF_OPPONENTS = frozenset({"lawsuit", "feud"})
 
 

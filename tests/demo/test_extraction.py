@@ -16,6 +16,7 @@ from aggregator.demo import glimmer
 from aggregator.demo.drafts import Draft, read_drafts
 from aggregator.demo.outlets import SITE_RENDERERS, DemoOutlets
 from aggregator.drops import Drop
+from aggregator.happenings.labels import label_story
 from aggregator.model import Page, Story, TaggedPerson
 from aggregator.people import Tagger, load
 from aggregator.pipeline.read_stages import ReadPipeline
@@ -180,3 +181,7 @@ def test_people_who_appear_only_in_boilerplate_are_not_tagged(
         captions = [block.text for block in draft.blocks if draft.kind == "gallery" and block.kind == "heading"]
         expected = load_tagger().tag(draft.title, "\n\n".join((expected_body(draft), *captions))).people
         assert get_roles(story.people) == get_roles(expected), location
+
+
+def test_nobody_dies(stories: tuple[tuple[str, Draft, Story], ...]) -> None:
+    assert [story.title for _, _, story in stories if "death" in label_story(story).happenings] == []
