@@ -13,8 +13,9 @@ from aggregator.clusters.turns import find_turns
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Cluster, Story, TaggedPerson
 from aggregator.ranking.developments import find_development, follow_outlet
-from aggregator.ranking.headline import best_title, clarity
+from aggregator.ranking.headline import best_title, clarity, is_teaser
 from aggregator.ranking.member import Member as Member
+from aggregator.ranking.reversals import takes_back
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import has_wording
 
@@ -109,10 +110,22 @@ def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Memb
     if len(candidates) == 1:
         return candidates[0]
     candidates = _about_main_people(candidates)
+    if len({story.outlet for story in candidates}) == 1:
+        return follow_outlet(_first_report(candidates), candidates)
     credited = _credited_outlets(stories)
     lead = _best_story(candidates, credited)
     latest = find_development(candidates)
     return follow_outlet(_best_story(latest, credited) if latest and lead not in latest else lead, candidates)
+
+
+def _first_report(stories: Sequence[Member]) -> Member:
+    """An outlet reports the news first, and then the reactions and side stories. A rumour may come before it."""
+
+    def preference(story: Member) -> tuple[bool, ...]:
+        is_plain = not any(has_wording(story.title, wording) for wording in ("reaction", "filler"))
+        return not is_teaser(story.title), story.is_major_news, is_plain
+
+    return max(stories, key=preference)
 
 
 def _best_story(stories: Sequence[Member], credited: set[str]) -> Member:
@@ -149,7 +162,7 @@ def _source_bonus(story: Member, credited: set[str]) -> float:
 
 def _hidden_major_news(lead: Member, stories: Sequence[Member]) -> Member | None:
     """The best headline of the event's major news, if the lead is a side story that doesn't even mention it."""
-    if MAJOR_HAPPENINGS.intersection(lead.happenings) or has_wording(lead.title, "reversal"):
+    if MAJOR_HAPPENINGS.intersection(lead.happenings) or takes_back(lead.title, [story.title for story in stories]):
         return None
     major = [story for story in stories if story.has_own_major and clarity(story.title) >= clarity(lead.title)]
     if len(major) < MIN_HAPPENING_SHARE * len(stories):

@@ -8,6 +8,7 @@ from aggregator.clusters.words import is_negated
 from aggregator.model import Story
 from aggregator.ranking.headline import REACTION_PENALTY, clarity, find_central, is_teaser
 from aggregator.ranking.member import Member
+from aggregator.ranking.reversals import find_reversals, negates, takes_back
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import has_wording, stems
 
@@ -16,6 +17,8 @@ MIN_SHARE = 2 / 3  # of the stories since the first of them, because some outlet
 MIN_DELAY = timedelta(hours=2)  # after the first story; until then, new words are only other words
 MIN_NEW_WORDS = 2  # a single one is often a synonym
 PAUSE = timedelta(hours=6)  # after this, any new word counts, and outlets know of a reversal
+# Each of the major happenings is bigger news than those before it.
+_BY_SIZE = ("law", "engaged", "pregnant", "lawsuit", "married", "birth", "split", "arrest", "miscarriage", "death")
 
 
 def find_development(stories: Sequence[Member]) -> list[Member]:
@@ -25,7 +28,7 @@ def find_development(stories: Sequence[Member]) -> list[Member]:
     """
     if len(stories) <= MIN_OUTLETS or stories[-MIN_OUTLETS].at - stories[0].at < MIN_DELAY:
         return []
-    reversals = [position for position, story in enumerate(stories) if has_wording(story.title, "reversal")]
+    reversals = find_reversals([story.title for story in stories])
     for group in sorted(_find_groups(stories, reversals), reverse=True):
         if any(_continues(stories[position], stories[: group[0]]) for position in group):
             standing = (position for position in reversals if position > group[0] or is_denial(stories[position]))
@@ -34,9 +37,8 @@ def find_development(stories: Sequence[Member]) -> list[Member]:
 
 
 def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
-    """The latest story with which the same outlet has reversed or overtaken this one, or else the story itself.
+    """The latest story with which the same outlet has reversed this one or reported bigger news, or else the story.
 
-    Where no other outlet shows what the news is, any new headline overtakes one without major news or a reversal.
     stories: those of the event, in order of publication.
     """
     is_alone = all(other.outlet == story.outlet for other in stories)
@@ -44,24 +46,21 @@ def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
     for position, later in enumerate(stories):
         if later.outlet != story.outlet or later.at <= story.at or is_teaser(later.title):
             continue
-        is_minor = MAJOR_HAPPENINGS.isdisjoint(story.happenings) and not is_reversal(story.title)
-        known = {kind for other in stories if other.at <= story.at for kind in other.happenings}
-        has_new_major = later.has_own_major and not MAJOR_HAPPENINGS.intersection(later.happenings) <= known
-        is_newer = later.at - story.at >= MIN_DELAY and not stems(later.title) <= stems(story.title)
-        overtakes = has_new_major or (is_alone and is_minor and is_newer)
         is_reversed = reverses(later, story) and (is_alone or position in find_central(titles))
-        if is_reversed or (overtakes and _continues(later, [story])):
+        is_bigger = later.has_own_major and all(_size(later) > _size(old) for old in stories if old.at <= story.at)
+        if is_reversed or (is_bigger and _continues(later, [story])):
             story = later
     return story
 
 
 def reverses(later: Member | Story, earlier: Member | Story) -> bool:
     """Whether a headline denies or calls off the matter of an earlier one, or confirms what that one denied."""
-    if is_reversal(earlier.title):
+    if takes_back(earlier.title, [later.title]):
         is_opposite = has_wording(later.title, "confirmation") and not is_reversal(later.title)
     else:
-        is_opposite = is_reversal(later.title)
-    return is_opposite and (_restates(later, [earlier]) or not set(later.happenings).isdisjoint(earlier.happenings))
+        is_opposite = takes_back(later.title, [earlier.title])
+    is_same_matter = _restates(later, [earlier]) or not set(later.happenings).isdisjoint(earlier.happenings)
+    return is_opposite and (is_same_matter or negates(later.title, earlier.title))
 
 
 def is_denial(story: Member | Story) -> bool:
@@ -69,7 +68,12 @@ def is_denial(story: Member | Story) -> bool:
 
 
 def is_reversal(title: str) -> bool:
-    return has_wording(title, "reversal") or is_negated(title)
+    """Whether a headline could take something back. Use `takes_back` if the earlier headlines are known."""
+    return takes_back(title, ()) or is_negated(title)
+
+
+def _size(story: Member) -> int:
+    return max((_BY_SIZE.index(kind) for kind in story.happenings if kind in _BY_SIZE), default=-1)
 
 
 def _find_groups(stories: Sequence[Member], reversals: Sequence[int]) -> Iterator[tuple[int, ...]]:

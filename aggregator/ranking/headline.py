@@ -8,7 +8,8 @@ from functools import lru_cache
 
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
-from aggregator.ranking.wording import CACHE_SIZE, MAX_CHARS, Wording, has_wording, stems
+from aggregator.ranking.reversals import find_reversals
+from aggregator.ranking.wording import CACHE_SIZE, MAX_CHARS, has_wording, stems
 
 # A headline scores up to 1 for sharing the words of the others, minus these penalties.
 TEASER_PENALTY = 1.0
@@ -19,7 +20,6 @@ SHOUTING_PENALTY = 0.15  # for each word in capitals and each exclamation mark
 MAJOR_BONUS = 0.25  # for naming a death, an engagement or the like, where others only allude to it
 MIN_WORDS, MAX_WORDS = 6, 24
 MIN_UPDATE_CENTRALITY = 0.5  # a less central headline reverses a side matter, not the event's news
-_UPDATES: tuple[Wording, ...] = ("reversal", "confirmation")
 _OPEN_END = re.compile(r"(?::|…|\.\.)\W*$|\?[!?\s]*$")
 _SHOUT = re.compile(r"\b[A-Z]{4,}\b|!")
 
@@ -47,13 +47,12 @@ def find_overtaken(titles: Sequence[str]) -> set[int]:
 
     titles: in order of publication. A later title without the reversal is overtaken too: outlets repeat old news.
     """
-    updates = [_find_update(title) for title in titles]
-    if "reversal" not in updates:
+    reversals = set(find_reversals(titles))
+    if not reversals or reversals.isdisjoint(central := find_central(titles)):
         return set()
-    central = [updates[position] for position in find_central(titles) if updates[position]]
-    if "reversal" not in central:
-        return set()
-    return {position for position, update in enumerate(updates) if update != central[-1]}
+    confirmations = {position for position, title in enumerate(titles) if has_wording(title, "confirmation")}
+    latest = max((reversals | confirmations).intersection(central))
+    return set(range(len(titles))) - (reversals if latest in reversals else confirmations - reversals)
 
 
 def find_central(titles: Sequence[str]) -> list[int]:
@@ -93,8 +92,3 @@ def _centralities(titles: Sequence[str]) -> list[float]:
     shared = [sum(counts[word] - 1 for word in title_words) / math.sqrt(len(title_words) or 1) for title_words in words]
     most = max(shared, default=0) or 1
     return [value / most for value in shared]
-
-
-@lru_cache(maxsize=CACHE_SIZE)
-def _find_update(title: str) -> Wording | None:
-    return next((update for update in _UPDATES if has_wording(title, update)), None)

@@ -7,7 +7,7 @@ from typing import Self
 from aggregator.clusters.citations import cite
 from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Attribution, Citation, Claim, Evidence, Mention, Profile, Story, TaggedPerson
-from aggregator.ranking.weight import MAJOR_HAPPENINGS
+from aggregator.ranking.weight import MAJOR_HAPPENINGS, is_major_news
 from aggregator.ranking.wording import MAX_CHARS
 
 
@@ -19,7 +19,7 @@ class Member:
     duplicate. citation: its evidence; None if it has none, or was taken down or retracted.
     is_withdrawn: it was taken down or retracted. is_promotion: it is not news.
     has_own_major: its headline reports or follows up its subject's death, arrest, wedding or the like.
-    is_follow_up: it has such a happening only as the background of something else.
+    is_follow_up: it has such a happening only as the background of something else. is_major_news: it reports one.
     url, publisher: those of the story. opening, body_chars: the start and the length of its text.
     """
 
@@ -46,6 +46,7 @@ class Member:
     publisher: str = ""
     opening: str = ""
     body_chars: int = 0
+    is_major_news: bool = False
 
     @property
     def evidence(self) -> Evidence | None:
@@ -74,9 +75,10 @@ class Member:
             is_promotion=story.promotion is not None,
             mentions=story.mentions,
             has_own_major=bool(major and major.intersection(own_happenings(story, story.subject_ids))),
-            is_follow_up=bool(major) and major.isdisjoint(news_happenings(story)),
+            is_follow_up=bool(major) and major.isdisjoint(news_happenings(story)) and not is_major_news(story),
             url=story.url,
             publisher=story.publisher or "",
             opening=story.body[:MAX_CHARS],
             body_chars=len(story.body),
+            is_major_news=is_major_news(story),
         )

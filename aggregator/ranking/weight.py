@@ -8,7 +8,7 @@ from aggregator.happenings.news import happening_mentions, is_look_back, title_m
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.ranking.headline import clarity
-from aggregator.ranking.wording import has_wording
+from aggregator.ranking.wording import MAX_CHARS, has_wording
 
 STORY_WEIGHT = 0.1  # of each story, where an outlet counts 1
 MAX_COUNTED_STORIES = 5
@@ -65,15 +65,17 @@ def count_outlets(stories: Iterable[Story]) -> int:
 def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
     """Whether the news of a headline is a major happening of these people; by default, of those whom it is about.
 
-    A rumour is not. It may also happen to an unknown person whom the headline calls an actor, a singer or the like.
+    A rumour is not. It may also happen to an unknown person whom the story introduces as an actor or the like.
     """
     if MAJOR_HAPPENINGS.isdisjoint(story.happenings):
         return False
     ids = people or frozenset(story.subject_ids)
-    news = (mention for mention in happening_mentions(story) if not mention.is_passing and not mention.is_rumour)
-    major = [mention for mention in news if mention.kind in MAJOR_HAPPENINGS]
+    is_announced = has_wording(story.title, "announcement")
+    news = (mention for mention in happening_mentions(story) if is_announced or not mention.is_passing)
+    major = [mention for mention in news if mention.kind in MAJOR_HAPPENINGS and not mention.is_rumour]
     if not ids:
-        return bool(major) and has_wording(story.title, "entertainer")
+        introductions = (story.title, story.body) if is_announced else (story.title,)
+        return bool(major) and any(has_wording(text[:MAX_CHARS], "entertainer") for text in introductions)
     return any(not mention.people.isdisjoint(ids) for mention in major)
 
 

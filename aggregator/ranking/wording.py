@@ -12,8 +12,9 @@ from aggregator.clusters.words import stems as stems
 from aggregator.text.wordlists import read_sections
 
 Wording = Literal[
-    "teaser", "reaction", "reversal", "confirmation", "filler", "personal", "dependent", "report", "entertainer"
-]
+    "teaser", "reaction", "reversal", "confirmation", "filler", "personal", "dependent", "report", "entertainer",
+    "announcement",
+]  # fmt: skip
 
 MAX_CHARS = MAX_HEADLINE_CHARS  # no summary is longer either
 _PATTERNS_FILE = Path(__file__).parent / "data" / "wording.txt"

@@ -12,7 +12,7 @@ from aggregator.ranking.summary import choose_summary
 from tests.support.headlines import make_tagged_story
 
 MISSING = "Singer Zora Quill is reported missing from her boat"
-SAFE = "Missing singer Zora Quill is found safe on an island"
+SAFE = "Missing singer Zora Quill is rescued from an island"
 BARE = "Zora Quill is located and unharmed, say police"
 MILL = "Zora Quill buys an old mill by the river"
 
@@ -67,7 +67,14 @@ def test_two_stories_of_one_outlet_are_no_agreement() -> None:
 @pytest.mark.parametrize(
     ("earlier", "later", "is_overtaken"),
     [
-        (MISSING, SAFE, True),
+        (MISSING, "Missing singer Zora Quill is found safe", True),
+        (MILL, "Zora Quill shows off the garden of her old mill", False),
+        ("Zora Quill dies at 78", "Zora Quill is not dead, says her agent", True),
+        ("Zora Quill dies at 78", "Zora Quill wasn't afraid of death, says her agent", False),
+        ("Zora Quill dies at 78", "Zora Quill secretly married in her last week", False),
+        ("Zora Quill is pregnant", "Zora Quill welcomes 'healthy, beautiful' baby girl", True),
+        ("Zora Quill is pregnant", "Zora Quill loses her baby", True),
+        ("Zora Quill gives birth", "Milo Vance smokes a cigarette after Zora Quill gives birth to a girl", False),
         ("Zora Quill tests positive for measles", "Zora Quill now says she DOESNT have measles", True),
         ("Zora Quill is rushed to hospital after a fall", "Zora Quill dies at 78", True),
         ("Zora Quill files for divorce from her husband", "Zora Quill calls off divorce from her husband", True),

@@ -1,5 +1,7 @@
 """The factors in the weight of an event."""
 
+from dataclasses import replace
+
 import pytest
 
 from aggregator.people import Gazetteer
@@ -44,6 +46,8 @@ def test_a_late_name_is_a_side_mention_for_that_person_only():
     ("title", "fields", "expected"),
     [
         ("Zora Quill files for divorce", {"happenings": ("split",)}, True),
+        ("Zora Quill confirms her split from fiance of two years in a post", {"happenings": ("split",)}, True),
+        ("Zora Quill suffers a miscarriage", {"happenings": ("health", "miscarriage")}, True),
         ("Zora Quill goes shopping amid divorce", {"happenings": ("split",)}, False),
         ("Did a singer split from her husband?", {"happenings": ("split",)}, False),
         ("Singer releases new album amid divorce", {"happenings": ("split", "release")}, False),
@@ -65,3 +69,9 @@ def test_a_mention_of_a_singer_does_not_make_politics_celebrity_news():
     gazetteer = Gazetteer.of([make_entry("Zora Quill", occupations=("politician",)), make_entry("Milo Vance")])
     story = make_tagged_story("a", PLAIN.title, 0, people=(*PLAIN.people, make_person("milo-vance", "mention")))
     assert news_weight([story], gazetteer) == pytest.approx(weight.POLITICS_FACTOR * news_weight([PLAIN]))
+
+
+@pytest.mark.parametrize(("job", "expected"), [("drummer", True), ("banker", False)])
+def test_the_opening_of_an_obituary_may_introduce_an_unknown_entertainer(job, expected):
+    story = make_tagged_story("a", "Bram Ober dies at 92", 0, happenings=("death",))
+    assert is_major_news(replace(story, body=f"The {job} died on Monday.")) is expected
