@@ -7,20 +7,25 @@ from hashlib import blake2b
 
 from aggregator.clusters.citations import group_citations
 from aggregator.clusters.coverage import Coverage, TimelineEntry
+from aggregator.clusters.lead import LEAD_CHARS, lead_of
+from aggregator.clusters.words import all_stems
 from aggregator.digest.changes import StoryChange, story_changes
 from aggregator.digest.quotes import CreditedQuote, quote_story
 from aggregator.digest.sections import display_title
 from aggregator.happenings.detect import detect_happenings
 from aggregator.model import Story
 from aggregator.ranking.developments import is_reversal, reverses
-from aggregator.ranking.headline import clarity, find_overtaken
+from aggregator.ranking.headline import clarity, find_overtaken, is_teaser
+from aggregator.ranking.reversals import find_reversals
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.ranking.wording import stems
+from aggregator.ranking.wording import has_wording, stems
 from aggregator.watch.rewrites import find_rewrite, news_time
 
 REPORT = "report:"  # the key prefix of a new headline. It is recognised by its story, unless that was rewritten.
-MIN_NEW_WORDS = 3  # in a headline, that no earlier story has in its headline or opening
-OPENING_CHARS = 600
+MIN_NEW_WORDS = 3  # in a headline, that no earlier story has in its headline or lead
+MIN_NEW_SHARE = 0.5  # of its words; with fewer, it retells the news with other details
+OPENING_CHARS = LEAD_CHARS
+MAX_COMPARED_STORIES = 20
 TEASER_CLARITY = -1
 STATEMENT_LABELS = ("denial", "on_record")
 _CHANGE_PHRASES = {
@@ -130,7 +135,10 @@ def _statements(stories: Mapping[str, Story]) -> Iterator[Fact]:
             continue
         last_name = quote.speaker.casefold().rpartition(" ")[2]
         key = f"{quote.label}:{blake2b(last_name.encode(errors='replace'), digest_size=4).hexdigest()}"
-        added = _added_at(story, group.citation.evidence.sentence)
+        sentence = group.citation.evidence.sentence
+        added = _added_at(story, sentence)
+        if quote.label == "on_record" and not added and _is_retold(story, sentence, stories.values()):
+            continue
         yield Fact(key, quote.text, story.id, quote, added or story.first_seen, is_edit=added is not None)
 
 
@@ -146,7 +154,7 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
     """The headlines that say something that the stories before them didn't.
 
     That is a reversal, a major happening, or new words from an outlet that has sources of its own or follows up its own
-    story. New words alone are not enough, because outlets rewrite each other.
+    story. Unless it does both, half of the words must be new, because each report picks other details of the same news.
     """
     entries = [entry for entry in timeline if not entry.copy_of and not stories[entry.story].is_withdrawn]
     overtaken = find_overtaken([entry.title for entry in entries])
@@ -158,14 +166,34 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
         current = stories[entry.story]
         happenings = MAJOR_HAPPENINGS.intersection(story.happenings)
         follows_itself = story.first_seen != current.first_seen or all(other.site == story.site for other in earlier)
-        new_words = stems(story.title) - known_words
-        has_own_news = (entry.role == "reports" or follows_itself) and len(new_words) >= MIN_NEW_WORDS
+        has_sources = entry.role == "reports"
+        min_share = 0 if has_sources and follows_itself else MIN_NEW_SHARE
+        has_own_news = (has_sources or follows_itself) and _says_more(story.title, known_words, min_share)
         is_new = has_own_news or entry is reversal or not happenings <= known_happenings or _takes_back(story, earlier)
         if earlier and is_new and story.revision == current.revision and clarity(story.title) > TEASER_CLARITY:
             yield headline_fact(current, entry.name)
-        known_words |= stems(story.title) | stems(story.body[:OPENING_CHARS])
+        known_words |= _news_words(story)
         known_happenings |= happenings
         earlier.append(story)
+
+
+def _news_words(story: Story) -> set[str]:
+    return all_stems(lead_of(story.body)) | stems(story.title)
+
+
+def _says_more(text: str, known_words: set[str], min_share: float = MIN_NEW_SHARE) -> bool:
+    words = stems(text)
+    return len(words - known_words) >= max(MIN_NEW_WORDS, min_share * len(words))
+
+
+def _is_retold(story: Story, sentence: str, stories: Iterable[Story]) -> bool:
+    """Whether a statement only repeats earlier stories. After a rumour or a denial, it is news that it is on record."""
+    earlier = [other for other in stories if other.first_seen < story.first_seen]
+    if not earlier or any(other.evidence and other.evidence.label != "on_record" for other in earlier):
+        return False
+    known_words = {word for other in earlier[:MAX_COMPARED_STORIES] for word in _news_words(other)}
+    is_new = _says_more(sentence, known_words) and not (sentence == story.title and is_teaser(sentence))
+    return not is_new and not has_wording(sentence, "confirmation")
 
 
 def _texts_with_news(story: Story) -> tuple[Story, ...]:
@@ -182,7 +210,7 @@ def _texts_with_news(story: Story) -> tuple[Story, ...]:
 
 def _takes_back(story: Story, earlier: Sequence[Story]) -> bool:
     """Whether it is the first reversal of its event, and reverses a story of its own outlet."""
-    if not is_reversal(story.title) or any(is_reversal(other.title) for other in earlier):
+    if not is_reversal(story.title) or find_reversals([other.title for other in earlier]):
         return False
     return any(other.site == story.site and reverses(story, other) for other in earlier)
 

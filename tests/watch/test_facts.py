@@ -89,12 +89,40 @@ def test_a_statement_is_dated_by_the_revision_that_added_it(index, versions, add
 @pytest.mark.parametrize(
     ("title", "source", "is_fact"),
     [
-        ("Odalys Merrowick plans a harbour concert with Norwegian lighthouse keepers", OWN_SOURCE, True),
-        ("Odalys Merrowick plans a harbour concert with lighthouse keepers", OWN_SOURCE, False),
-        ("Odalys Merrowick plans a harbour concert with Norwegian lighthouse keepers", "", False),
+        ("Odalys Merrowick hires lighthouse keepers", OWN_SOURCE, True),
+        ("Odalys Merrowick hires keepers", OWN_SOURCE, False),
+        ("Odalys Merrowick, Norwegian folk icon, plans a harbour concert", OWN_SOURCE, False),
+        ("Odalys Merrowick hires lighthouse keepers", "", False),
     ],
-    ids=["three new words", "two new words", "no source of its own"],
+    ids=["three new words", "two new words", "retold", "no source of its own"],
 )
 def test_new_words_are_a_fact_only_from_an_outlet_with_its_own_source(index, title, source, is_fact):
     body = source + LAWSUIT.body
     assert bool(find_facts(index, replace(LAWSUIT, title=title, body=body, happenings=()))) is is_fact
+
+
+def test_words_from_an_earlier_lead_are_not_new(index):
+    first = replace(FIRST, body="It will be loud. " * 50 + "She hires lighthouse keepers.")
+    later = replace(LAWSUIT, title="Odalys Merrowick hires lighthouse keepers", body=OWN_SOURCE * 3, happenings=())
+    assert find_facts(index, later)
+    assert not EventLoader(index).event(first.id, [first, later]).facts
+
+
+@pytest.mark.parametrize(
+    ("first", "label", "sentence", "is_fact"),
+    [
+        (FIRST, "on_record", "She said that she plans a harbour concert.", False),
+        (FIRST, "on_record", "She said that Norwegian lighthouse keepers will yodel.", True),
+        (FIRST, "on_record", "She confirmed the harbour concert.", True),
+        (with_evidence(FIRST, "reportedly", "So they say."), "on_record", "She said that she plans a concert.", True),
+        (FIRST, "denial", "She plans no harbour concert.", True),
+    ],
+    ids=["retold", "new", "a confirmation", "after a rumour", "a denial"],
+)
+def test_a_statement_that_only_retells_the_news_is_not_a_fact(index, first, label, sentence, is_fact):
+    later = with_evidence(replace(LAWSUIT, title=FIRST.title, happenings=()), label, sentence)
+    assert bool(EventLoader(index).event(first.id, [first, later]).facts) is is_fact
+
+
+def test_a_negation_from_another_outlet_is_a_fact(index):
+    assert find_facts(index, replace(LAWSUIT, title="Odalys Merrowick does not plan a harbour concert", happenings=()))
