@@ -169,6 +169,7 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
         has_sources = entry.role == "reports"
         min_share = 0 if has_sources and follows_itself else MIN_NEW_SHARE
         has_own_news = (has_sources or follows_itself) and _says_more(story.title, known_words, min_share)
+        has_own_news = has_own_news and not _announces_again(story, earlier)
         is_new = has_own_news or entry is reversal or not happenings <= known_happenings or _takes_back(story, earlier)
         if earlier and is_new and story.revision == current.revision and clarity(story.title) > TEASER_CLARITY:
             yield headline_fact(current, entry.name)
@@ -186,11 +187,21 @@ def _says_more(text: str, known_words: set[str], min_share: float = MIN_NEW_SHAR
     return len(words - known_words) >= max(MIN_NEW_WORDS, min_share * len(words))
 
 
+def _announces_again(story: Story, earlier: Sequence[Story]) -> bool:
+    """Whether it is one more outlet's first report of a death, a pregnancy or the like."""
+    if not story.happenings or not has_wording(story.title, "announcement"):
+        return False
+    others = (other for other in earlier if other.site != story.site and has_wording(other.title, "announcement"))
+    return any((other.happenings, other.subject_ids) == (story.happenings, story.subject_ids) for other in others)
+
+
 def _is_retold(story: Story, sentence: str, stories: Iterable[Story]) -> bool:
     """Whether a statement only repeats earlier stories. After a rumour or a denial, it is news that it is on record."""
     earlier = [other for other in stories if other.first_seen < story.first_seen]
     if not earlier or any(other.evidence and other.evidence.label != "on_record" for other in earlier):
         return False
+    if _announces_again(story, earlier):
+        return True
     known_words = {word for other in earlier[:MAX_COMPARED_STORIES] for word in _news_words(other)}
     is_new = _says_more(sentence, known_words) and not (sentence == story.title and is_teaser(sentence))
     return not is_new and not has_wording(sentence, "confirmation")

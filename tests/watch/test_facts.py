@@ -126,3 +126,17 @@ def test_a_statement_that_only_retells_the_news_is_not_a_fact(index, first, labe
 
 def test_a_negation_from_another_outlet_is_a_fact(index):
     assert find_facts(index, replace(LAWSUIT, title="Odalys Merrowick does not plan a harbour concert", happenings=()))
+
+
+@pytest.mark.parametrize(
+    ("title", "is_fact"),
+    [
+        ("Odalys Merrowick Dies: Norwegian Folk Icon Turned Beekeeper Was 91", False),
+        ("Odalys Merrowick died of pneumonia, coroner rules", True),
+    ],
+)
+def test_another_obituary_is_not_a_fact_whatever_it_quotes(index, title, is_fact):
+    first = replace(FIRST, title="Odalys Merrowick Dies at 91", happenings=("death",))
+    later = replace(LAWSUIT, title=title, body=OWN_SOURCE * 3, happenings=("death",))
+    later = with_evidence(later, "on_record", "Her nephew said that nobody yodelled louder.")
+    assert bool(EventLoader(index).event(first.id, [first, later]).facts) is is_fact
