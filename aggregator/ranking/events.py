@@ -63,8 +63,9 @@ class WeightedEvent:
 
     @cached_property
     def words(self) -> frozenset[str]:
-        """Those of its best headline, without the names of people."""
-        return topic_words(self.lead)
+        """Those that most of its headlines have, without the names of people."""
+        counts = Counter(word for story in self.stories for word in topic_words(story))
+        return frozenset(word for word, count in counts.items() if 2 * count > len(self.stories))
 
     @property
     def outlet_count(self) -> int:
