@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.query.nodes import (
     Constant,
@@ -23,12 +22,12 @@ from aggregator.search import ranking
 from aggregator.search.meaning import Interpretation
 
 
-def find_unlisted(meaning: Interpretation, asked: Node, index: Index) -> tuple[str, ...]:
+def find_unlisted(meaning: Interpretation, asked: Node, is_stored_name: Callable[[str], bool]) -> tuple[str, ...]:
     """The names that are asked for, but not in the gazetteer. Plain words count if stories have them as a name."""
     names = [*wanted_values(all_of(meaning.node, asked), "name")]
     if not names and not any(chip.is_used for chip in meaning.names):
         typed = (part.text for part in conditions(asked) if isinstance(part, Words) and is_full_name(part.text))
-        names = [text for text in typed if index.search(Search(Exact("name", text), limit=0)).total]
+        names = [text for text in typed if is_stored_name(text)]
     return tuple(dict.fromkeys(names))
 
 
