@@ -43,6 +43,7 @@ class History:
         self._clock = clock
         self._events: set[str] = set()
         self._text_chars: Counter[Post] = Counter()
+        self._was_bare: set[Post] = set()  # we had nothing but a headline
         self._was_corrected: set[Post] = set()
 
     def wait(self, minutes: int) -> None:
@@ -132,6 +133,8 @@ class History:
         text_chars = max(len(story.body) for story in stories)
         assert text_chars >= self._text_chars[post], f"lost the text of {post.news!r}"
         self._text_chars[post] = text_chars
+        if not all(story.body for story in stories):
+            self._was_bare.add(post)
         if post in self.outlet.served:
             assert self.outlet.served[post] in [story.title for story in stories if story.kind != HEADLINE]
         marks = {mark for story in stories for mark in story_marks(story)}
@@ -143,8 +146,8 @@ class History:
             assert "removed" not in marks or "deletion" in post.changes, f"{post.news!r} was never removed"
 
     def _is_in_doubt(self, post: Post) -> bool:
-        """Whether so much has changed with its URL that it may count as two posts."""
-        return "url" in post.changes and bool(post.changes & {"date", "reuse"})
+        """Whether it has moved with so little left to compare that it may count as two posts."""
+        return "url" in post.changes and (bool(post.changes & {"date", "reuse"}) or post in self._was_bare)
 
     @property
     def _corrector(self) -> Corrector:
