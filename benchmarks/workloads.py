@@ -1,6 +1,7 @@
 """The jobs into which `benchmarks.faults` injects faults, and the checks that follow each."""
 
 import json
+import random
 import sqlite3
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
@@ -8,22 +9,25 @@ from dataclasses import dataclass
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
+from aggregator.archive import runs
+from aggregator.archive.compaction import compact
 from aggregator.config import Config
 from aggregator.digest.composing import compose_day, load_or_compose
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import AggregatorError
 from aggregator.index import Index, Search, open_index
-from aggregator.model import Story
+from aggregator.model import Page, Story
 from aggregator.operations.backup import create_backup, verify_backup
 from aggregator.operations.backup.creating import list_backups
 from aggregator.query.nodes import And, Exact, Words
 from aggregator.text.days import Clock
+from tests.support.archive_runs import write_past_run
 from tests.support.migration import make_migration
 from tests.support.stories import day, make_wire_story
 
 STORIES = 12  # per case; every third is a duplicate of the previous one
 BATCH = 3
-JOBS = ("crawl", "clustering", "digest", "backup", "upgrade")
+JOBS = ("crawl", "clustering", "digest", "backup", "upgrade", "packing")
 Progress = Callable[[str], None]
 
 
@@ -68,9 +72,19 @@ class Workload:
             for n in range(STORIES)
         ]
 
+    def make_pages(self) -> list[Page]:
+        """Return the archived pages of the case, which are of three days."""
+        rng = random.Random(self._case.seed)
+        return [
+            Page(f"https://news.example/{n % 5}", rng.randbytes(20_000), self._site, day(self._start + n / 20))
+            for n in range(60 if self._case.job == "packing" else 0)
+        ]
+
     def prepare(self) -> None:
         """Store the initial stories: a third of them for jobs that store stories, otherwise all."""
         self._case.folder.mkdir()
+        for page in self.make_pages():
+            write_past_run(self._config.archive_dir, page)
         stories = self.make_stories()
         with closing(open_index(self._case.address)) as index:
             index.put(stories[: STORIES // 3] if self._case.job in ("crawl", "clustering") else stories)
@@ -82,6 +96,10 @@ class Workload:
         """Run the job, which may be interrupted anywhere. It reports progress and stored ids through the callback."""
         stories = self.make_stories()
         report("")
+        if self._case.job == "packing":
+            for days in range(3, 7):
+                compact(self._config.archive_dir, day(self._start + days), pack=True)
+                report("")
         if self._case.job == "upgrade" and self._case.backend == "elasticsearch":
             make_migration(address).run(1, None)
         with closing(open_index(address)) as index:
@@ -119,6 +137,7 @@ class Workload:
         with closing(open_index(self._case.address)) as index:
             yield from self._check_missing(index, initial_ids | {*acknowledged})
         yield from self._check_digest()
+        yield from self._check_archive()
         self._attempt += 1
         self.run(self._case.address, lambda _: None)
         with closing(open_index(self._case.address)) as index:
@@ -127,6 +146,17 @@ class Workload:
             yield from self._check_duplicates(index)
         yield from self._check_digest(is_done=self._case.job == "digest")
         yield from self._check_backup()
+        yield from self._check_archive(is_done=True)
+
+    def _check_archive(self, *, is_done: bool = False) -> Iterator[str]:
+        folder, expected = self._config.archive_dir, self.make_pages()
+        pages = [page for path in runs.list_files(folder, runs.DONE) for page in runs.read_pages(path)]
+        if lost := [page for page in expected if page not in pages]:
+            yield f"{len(lost)} of {len(expected)} pages are lost"
+        elif is_done and pages != expected:
+            yield "pages are archived twice, or in another order"
+        if is_done and not all(map(runs.is_packed, folder.glob("*/*"))):
+            yield "unpacked or temporary files remain in the archive"
 
     def _check_missing(self, index: Index, expected_ids: set[str], *, is_done: bool = False) -> Iterator[str]:
         try:
