@@ -36,7 +36,7 @@ def show_health(
     There is one incident per site and cause: unusual silence, missing fields, robots.txt, a login or consent wall, a
     certificate problem, or unreadable or stale feeds. Failures in the latest crawl that are not yet incidents are
     listed too, and then which sites give whole stories, headlines or nothing.
-    Exits with status 3 if an incident is open.
+    A disk that will be full in two weeks is an incident too. Exits with status 3 if an incident is open.
 
     Examples:
 

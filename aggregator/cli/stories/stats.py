@@ -28,7 +28,7 @@ def show_stats(
     runs: Annotated[int, typer.Option(min=0, help="Number of recent archive runs to list.")] = 10,
     output_format: DetailFormat = "text",
 ) -> None:
-    """Show statistics for the index, the archive and the gazetteer.
+    """Show statistics for the index, the archive, the disk and the gazetteer.
 
     Examples:
 
