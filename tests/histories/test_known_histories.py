@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from aggregator.archive import runs
 from aggregator.digest.edits import load_edits, update_edits
 from aggregator.index import forwarding
 from aggregator.operations.retention import apply_retention
@@ -155,3 +156,17 @@ def test_the_old_date_of_a_new_entry_holds_if_its_page_has_none(history, outlet)
     history.crawl(20)
     assert history.stories(old)[0].published == old.published
     assert len(history.alerts()) == 1
+
+
+def test_a_replay_knows_which_posts_were_listed_at_once_in_any_order_of_the_archive(history, outlet, monkeypatch):
+    target, deleted = outlet.publish(), outlet.publish()
+    history.crawl(5)
+    outlet.delete(deleted, target)
+    history.crawl()
+    read_records = runs.read_records
+
+    def read_latest_first(*arguments):
+        return iter(sorted(read_records(*arguments), key=lambda record: record.page.fetched, reverse=True))
+
+    monkeypatch.setattr(runs, "read_records", read_latest_first)
+    history.rebuild()

@@ -90,6 +90,7 @@ class Replay:
 
     async def _replay_pages(self, pages: Iterator[Page], start: datetime) -> None:
         while not self.run.error and (batch := list(islice(pages, CONCURRENT_PAGES))):
+            start = min(start, *(page.fetched for page in batch))  # threads may archive them in another order
             await self.process_items([_as_discovered(item, start) for item in await self.to_items(batch)])
 
     async def to_items(self, pages: Sequence[Page]) -> list[Item]:
