@@ -87,7 +87,7 @@ def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: I
     fields = {"people": (MARA,), "mentions": (name,), "cluster": "0", "happenings": ("split",)}
     stories = [make_story(str(n), titles[n], published=NOON - timedelta(hours=9 - n), **fields) for n in range(3)]
     page = get_page(make_client_with(index, *stories), "/celebrities/mara-quill")
-    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == [titles[1]]
+    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == [titles[0]]
     assert titles[2] in list_headlines(page)
 
 
