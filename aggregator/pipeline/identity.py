@@ -68,6 +68,8 @@ def is_renamed(stored: Story, story: Story) -> bool:
     """Whether a post has moved to a URL that was listed later. Without a redirect, two things must be as they were."""
     if _post_numbers(stored) != _post_numbers(story) or not have_similar_titles(stored.title, story.title):
         return False
+    if HEADLINE not in (stored.kind, story.kind) and not _is_extended_title(stored, story):
+        return False  # two posts may share a template; if it has moved, the next recheck sees the redirect
     clues = bool(_post_numbers(story)), have_same_time(stored, story), have_same_news(stored, story)
     return sum(clues) >= 2 and is_same_post_at_url(stored, story)
 
@@ -95,9 +97,9 @@ def have_same_news(first: Story, second: Story) -> bool:
     """Whether both have the same text, as far as we have it. Shared names and background are not enough."""
     if HEADLINE not in (first.kind, second.kind):
         return are_duplicates(first, second)
-    shorter, longer = sorted((set(_WORD.findall(story.title.casefold())) for story in (first, second)), key=len)
-    is_extended_title = shorter <= longer and 2 * len(shorter) > len(longer)
-    return is_extended_title or (_have_same_summary(first, second) and have_similar_titles(first.title, second.title))
+    if _is_extended_title(first, second):
+        return True
+    return _have_same_summary(first, second) and have_similar_titles(first.title, second.title)
 
 
 def are_duplicates(first: Story | Revision, second: Story) -> bool:
@@ -150,6 +152,11 @@ def _has_other_news(stored: Story, story: Story) -> bool:
     words = stems(poorer.title).difference(*map(stems, names))
     missing = words - stems(richer.title) - StoryText(_text(richer).top).body_stems
     return 2 * len(missing) >= len(words) > 0 and not _have_same_summary(stored, story)
+
+
+def _is_extended_title(first: Story, second: Story) -> bool:
+    shorter, longer = sorted((set(_WORD.findall(story.title.casefold())) for story in (first, second)), key=len)
+    return shorter <= longer and 2 * len(shorter) > len(longer)
 
 
 def _have_same_summary(first: Story, second: Story) -> bool:
