@@ -5,6 +5,7 @@ from typing import ClassVar
 from scrapy.exceptions import IgnoreRequest
 
 from aggregator.errors import AggregatorError, ForbiddenAddress
+from aggregator.fetch.reason_groups import PAUSED
 
 
 class FetchError(AggregatorError, IgnoreRequest):
@@ -77,7 +78,7 @@ class Offline(FetchError):
 class HostSkipped(FetchError):
     """The request was not sent, because the host was given up for this crawl."""
 
-    reason = "left alone"
+    reason = PAUSED
 
 
 class CrawlerBlocked(HostSkipped):

@@ -1,7 +1,5 @@
 """Turns a failed download into the short reason that the page log stores and the statistics count."""
 
-import re
-
 from scrapy.exceptions import (
     CannotResolveHostError,
     DownloadConnectionRefusedError,
@@ -15,6 +13,7 @@ from scrapy.spidermiddlewares.httperror import HttpError
 from twisted.python.failure import Failure
 
 from aggregator.fetch.failures import FetchError
+from aggregator.fetch.reason_groups import BUSY_STATUS, TEMPORARY_FAILURES
 
 SUCCESS = range(200, 300)  # some servers send 201 or 206 instead of 200
 REASONS: tuple[tuple[type[BaseException], str], ...] = (
@@ -27,12 +26,11 @@ REASONS: tuple[tuple[type[BaseException], str], ...] = (
 )
 # Scrapy raises IgnoreRequest for all of these, so only the message tells them apart.
 IGNORED: tuple[tuple[str, str], ...] = (("max redirections", "redirect loop"), ("offsite", "off site"))
-_TEMPORARY = re.compile(r"http (?:429|5\d\d)|timeout|dns|refused|cut off|reset|left alone|no network|stopped")
 
 
 def is_temporary(reason: str) -> bool:
     """Whether a request that failed for this reason will probably work later."""
-    return bool(_TEMPORARY.fullmatch(reason))
+    return reason in TEMPORARY_FAILURES or bool(BUSY_STATUS.fullmatch(reason))
 
 
 def failure_reason(failure_or_status: Failure | BaseException | int) -> str:

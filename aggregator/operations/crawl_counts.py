@@ -4,6 +4,8 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
+from aggregator.fetch.reason_groups import PAUSED
+
 COUNTS = (
     "sources", "discovered", "not_due", "skipped", "fetched", "unchanged", "new", "changed", "quarantined", "doubted",
     "mistaken", "moved", "unread", "scripted", "posts", "rejected",
@@ -88,7 +90,7 @@ class CrawlCounts:
     @property
     def was_paused(self) -> bool:
         """Whether no request was sent, because the site had asked an earlier crawl to wait."""
-        return self.is_failed and not self.fetched and {*self.discovery_failed, *self.failed} == {"left alone"}
+        return self.is_failed and not self.fetched and {*self.discovery_failed, *self.failed} == {PAUSED}
 
     @property
     def is_empty(self) -> bool:

@@ -1,6 +1,5 @@
 """The status of a site after a crawl: whether it serves complete stories, headlines only, or nothing."""
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -9,24 +8,20 @@ from zoneinfo import ZoneInfo
 
 from aggregator.drops import Consent, EmptyPage, LoginWall, SoftError
 from aggregator.errors import BLOCKED_STATUSES
+from aggregator.fetch.reason_groups import NETWORK_FAILURES, PAUSED, SERVER_FAILURE
 from aggregator.operations.crawl_counts import PAGE_FAULTS, CrawlCounts
 from aggregator.text.counts import pluralize
 
 SiteStatus = Literal[
     "works", "headlines", "refuses", "silent", "unreachable", "busy", "no sources", "no pages", "scripts", "rejected"
 ]
-NETWORK_FAILURES = frozenset(
-    {"dns", "refused", "timeout", "reset", "tls", "left alone", "no network", "robots unreachable"}
-)
 BLOCKING_FAILURES = frozenset(
     {f"http {status}" for status in BLOCKED_STATUSES} | {"refuses programs", "robots", "search=no"}
 )
-# A source fails with "robots unreachable" only if robots.txt has such a status.
-SERVER_FAILURE = re.compile(r"http (?:429|5\d\d)|robots unreachable|left alone")
 # Pages that a site may serve in place of every story.
 PLACEHOLDER_PAGES = (SoftError.reason, Consent.reason, LoginWall.reason, EmptyPage.reason)
 MIN_PLACEHOLDER_PAGES = 3
-CONSEQUENCES = frozenset({"not asked", "refuses programs", "left alone"})  # reasons that follow from other failures
+CONSEQUENCES = frozenset({"not asked", "refuses programs", PAUSED})  # reasons that follow from other failures
 WITHOUT_LINKS = ("silent", "rejected")  # the sources of such a site can be read, but list none of its stories
 STATUS_TEXTS: Final[Mapping[SiteStatus, str]] = {
     "works": "works",

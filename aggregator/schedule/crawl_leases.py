@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 
 from aggregator.errors import AggregatorError, IndexUnavailable
+from aggregator.fetch.reason_groups import OFFLINE_FAILURES
 from aggregator.index.base import Index
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.query.nodes import Exact
@@ -21,8 +22,6 @@ from aggregator.store.lease import LeaseHeld, LeaseLost, LeaseManager
 
 log = logging.getLogger(__name__)
 GROUP_S = 60.0  # during a long crawl, new stories are clustered when a site finishes, at most this often
-# What a machine without a network sees. Behind the login page of a hotel's network it is "tls".
-OFFLINE_FAILURES = frozenset({"dns", "refused", "timeout", "reset", "tls", "no network"})
 
 
 class _FinishedCrawl(NamedTuple):

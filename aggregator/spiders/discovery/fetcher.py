@@ -12,6 +12,7 @@ from scrapy import Request
 from scrapy.http import Response
 
 from aggregator.errors import BLOCKED_STATUSES
+from aggregator.fetch.reason_groups import HOST_FAILURES
 from aggregator.fetch.reasons import SUCCESS, failure_reason
 from aggregator.fetch.transfer.truncation import has_feed_end_tag
 from aggregator.model import PageRecord
@@ -24,9 +25,6 @@ from aggregator.text.urls import BadUrl, canonical
 P = ParamSpec("P")
 T = TypeVar("T")
 log = logging.getLogger(__name__)
-HOST_FAILURES = frozenset(  # reasons for which every other page of the host would fail, too
-    {"dns", "refused", "timeout", "reset", "tls", "left alone", "no network", "robots unreachable", "stopped"}
-)
 MAX_VALIDATOR_AGE = timedelta(days=1)  # then a source is fetched unconditionally: some servers answer 304 for ever
 
 

@@ -10,11 +10,12 @@ from urllib.parse import urljoin
 
 from scrapy.http import Response
 
+from aggregator.fetch.reason_groups import HOST_FAILURES
 from aggregator.pipeline.run import Run
 from aggregator.spiders.discovery import candidates
 from aggregator.spiders.discovery.activity import SourceActivity, is_in_section, measure_activity
 from aggregator.spiders.discovery.candidates import SourceCandidates
-from aggregator.spiders.discovery.fetcher import HOST_FAILURES, SourceFetcher, SourcePoll
+from aggregator.spiders.discovery.fetcher import SourceFetcher, SourcePoll
 from aggregator.spiders.discovery.reader import OVERLAP, SourceReader, content_type
 from aggregator.spiders.discovery.recorder import DiscoveredStory, LinkRecorder
 from aggregator.spiders.discovery.scope import Scope, names_section

@@ -1,0 +1,15 @@
+"""Whose fault each reason in `reasons.py` and `failures.py` is. Unlike those, this module does not load Scrapy."""
+
+import re
+
+PAUSED = "left alone"  # the host has asked for a pause
+# What a machine without a network sees. Behind the login page of a hotel's network it is "tls".
+OFFLINE_FAILURES = frozenset({"dns", "refused", "timeout", "reset", "tls", "no network"})
+NETWORK_FAILURES = OFFLINE_FAILURES | {PAUSED, "robots unreachable"}  # not "cut off": that host has answered
+HOST_FAILURES = NETWORK_FAILURES | {"stopped"}  # every other page of the host would fail, too
+NOT_THE_PAGES_FAULT = frozenset({"http 429", PAUSED, "no browser", "no network", "robots unreachable"})
+BUSY_STATUS = re.compile(r"http (?:429|5\d\d)")
+# A source fails with "robots unreachable" only if robots.txt has such a status.
+SERVER_FAILURE = re.compile(f"{BUSY_STATUS.pattern}|robots unreachable|{PAUSED}")
+# A bad certificate or robots.txt usually stays until somebody repairs it.
+TEMPORARY_FAILURES = (HOST_FAILURES | {"cut off"}) - {"tls", "robots unreachable"}
