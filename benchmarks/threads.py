@@ -22,7 +22,7 @@ from tempfile import TemporaryDirectory
 
 from aggregator.clusters import ClusterInput, assign_events, profile
 from aggregator.dedupe.assignments import StoryLabels
-from aggregator.happenings.labels import label_story
+from aggregator.happenings.labels import label_happenings
 from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.people import Tagger, load
@@ -74,7 +74,7 @@ def read_stories() -> Iterator[Story]:
                 row["id"], row["url"], row["url"], row["site"], published, published, row["title"], published=published
             )
             story = replace(story, body=row["text"], people=tagger.tag(row["title"], row["text"]).people)
-            yield label_story(replace(story, profile=profile(story.title, story.body, story.people)))
+            yield label_happenings(replace(story, profile=profile(story.title, story.body, story.people)))
 
 
 def measure_cost(results: Results, stories: Sequence[Story]) -> None:

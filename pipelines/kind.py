@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from aggregator.happenings.labels import label_story
+from aggregator.happenings.labels import label_happenings
 from aggregator.model import Story
 from aggregator.reading import Reading
 from aggregator.reading.kind.kinds import classify_page
@@ -14,4 +14,4 @@ class Kind(ReadStage):
 
     def process(self, reading: Reading) -> Story:
         """Raises Drop."""
-        return label_story(replace(reading.story, kind=classify_page(reading)))
+        return label_happenings(replace(reading.story, kind=classify_page(reading)))

@@ -22,10 +22,10 @@ class Claims(ReadStage):
 
     def retag(self, story: Story) -> Story:
         """Needs only the title, the body, the credits, the language, the kind and the promotion."""
-        return label_story(story)
+        return label_claim(story)
 
 
-def label_story(story: Story) -> Story:
+def label_claim(story: Story) -> Story:
     """The story with `evidence` and `main_claim` computed from its text. Both are None if it is not in English."""
     if story.kind in NO_CLAIM:
         return replace(story, evidence=None, main_claim=Claim("opinion", "none"))
@@ -35,6 +35,9 @@ def label_story(story: Story) -> Story:
         return replace(story, evidence=None, main_claim=None)
     evidence, claim = label_text(story.title, story.body, story.attributions)
     return replace(story, evidence=evidence, main_claim=claim)
+
+
+label_story = label_claim  # its name in earlier releases
 
 
 def _is_english(story: Story) -> bool:

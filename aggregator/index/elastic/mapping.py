@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, TypeVar
 
-from aggregator.happenings.labels import label_story
+from aggregator.happenings.labels import label_happenings
 from aggregator.index.epoch import to_microseconds
 from aggregator.index.old_verdicts import without_old_verdict
 from aggregator.model import PageRecord, Story, from_dict, from_stored, to_dict
@@ -204,7 +204,7 @@ def story_document(story: Story, *, pending: bool) -> dict[str, Any]:
 def parse_story(document: Mapping[str, Any]) -> Story:
     """The inverse of `story_document`. A story of an older schema gets current labels."""
     story = without_old_verdict(from_stored(Story, {**document, **document.get("raw", {})}))
-    return story if "happenings" in document else label_story(story)
+    return story if "happenings" in document else label_happenings(story)
 
 
 def is_pending(document: Mapping[str, Any]) -> bool:

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from aggregator.errors import IndexUnavailable, IndexVersionError
-from aggregator.happenings.labels import label_story
+from aggregator.happenings.labels import label_happenings
 from aggregator.index.elastic.documents import read_documents
 from aggregator.index.elastic.mapping import is_pending, page_document, page_record, parse_story, story_document
 from aggregator.index.elastic.migration_lock import MigrationLock
@@ -19,7 +19,7 @@ _ALL_SITES = ""
 
 
 def _upgrade_story(fields: JsonObject) -> JsonObject:
-    return story_document(label_story(parse_story(fields)), pending=is_pending(fields))
+    return story_document(label_happenings(parse_story(fields)), pending=is_pending(fields))
 
 
 def _upgrade_page(fields: JsonObject) -> JsonObject:

@@ -5,7 +5,7 @@ from functools import reduce
 
 from aggregator.dedupe.assignments import clustering_inputs
 from aggregator.errors import BadInput
-from aggregator.happenings.labels import label_story
+from aggregator.happenings.labels import label_happenings
 from aggregator.index import corrections
 from aggregator.index.base import CorrectionEdit
 from aggregator.index.elastic.assignments import ElasticAssignments
@@ -43,7 +43,7 @@ class ElasticStories:
 
     def load(self, stories: Sequence[Story]) -> None:
         """Overwrites what is stored. Of several stories with one id, the last wins."""
-        by_id = {story.id: label_story(without_old_verdict(story)) for story in stories}
+        by_id = {story.id: label_happenings(without_old_verdict(story)) for story in stories}
         actions = [
             BulkAction(self._index, story.id, story_document(story, pending=story.cluster is None), ANY_VERSION)
             for story in by_id.values()
@@ -55,7 +55,7 @@ class ElasticStories:
         tagged = {story.id: without_old_verdict(story) for story in stories}
 
         def edit(stored: Story) -> Story | None:
-            updated = label_story(retag(stored, tagged[stored.id]))
+            updated = label_happenings(retag(stored, tagged[stored.id]))
             return None if updated == stored else updated
 
         ids = list(tagged)
@@ -72,7 +72,7 @@ class ElasticStories:
 
     def rewrite(self, ids: Sequence[str]) -> None:
         """Write stories back with the labels and the derived fields of this version."""
-        self._update(ids, label_story)
+        self._update(ids, label_happenings)
 
     def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]:
         """Reads in real time."""
@@ -115,7 +115,7 @@ class ElasticStories:
             for story_id, document in documents.items():
                 stored = parse_story(document.fields) if document.fields else None
                 first, *others = incoming[story_id]
-                merged = label_story(reduce(merge_story, others, merge_story(stored, first)))
+                merged = label_happenings(reduce(merge_story, others, merge_story(stored, first)))
                 merged = results[story_id] = corrections.restore_decisions(merged, decisions.get(story_id))
                 if merged == stored:
                     continue

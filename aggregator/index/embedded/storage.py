@@ -16,7 +16,7 @@ from msgspec.json import Decoder
 from msgspec.structs import asdict
 
 from aggregator.dedupe.assignments import StoryLabels, clustering_inputs, fallback_profile
-from aggregator.happenings.labels import label_story
+from aggregator.happenings.labels import label_happenings
 from aggregator.index import corrections
 from aggregator.index.base import MAX_BUCKETS, CorrectionEdit, IndexCounts
 from aggregator.index.embedded.assignments import (
@@ -94,7 +94,7 @@ class SqliteStorage:
             before = _select_by_id(db, {story.id for story in stories})
             after = dict(before)
             for story in stories:
-                after[story.id] = label_story(merge_story(after.get(story.id), story))
+                after[story.id] = label_happenings(merge_story(after.get(story.id), story))
             for story_id in after.keys() - before.keys():
                 entry = select_entry(db, corrections.KIND, story_id)
                 after[story_id] = corrections.restore_decisions(after[story_id], entry)
@@ -111,7 +111,7 @@ class SqliteStorage:
 
     def load(self, stories: Sequence[Story]) -> None:
         """See `Index.load`."""
-        unique = {story.id: label_story(without_old_verdict(story)) for story in stories}.values()
+        unique = {story.id: label_happenings(without_old_verdict(story)) for story in stories}.values()
         with self._database.transaction() as db:
             _upsert(db, unique)
             _save_profiles(db, unique)
@@ -122,7 +122,7 @@ class SqliteStorage:
         stories = [without_old_verdict(story) for story in stories]
         with self._database.transaction() as db:
             before = _select_by_id(db, {story.id for story in stories})
-            after = [label_story(retag(before[story.id], story)) for story in stories if story.id in before]
+            after = [label_happenings(retag(before[story.id], story)) for story in stories if story.id in before]
             changed = [story for story in after if story != before[story.id]]
             _upsert(db, changed)
         return len(changed)
@@ -237,7 +237,7 @@ class SqliteStorage:
         stories, outdated = {}, {}
         for row, has_labels, story_json, assignment_json in records:
             (stored,) = decode_objects(Story, [_merge_json(story_json, assignment_json)])
-            stories[row] = label_story(without_old_verdict(stored))
+            stories[row] = label_happenings(without_old_verdict(stored))
             if stories[row] is not stored or not has_labels:
                 outdated[row] = story_json
         if outdated:

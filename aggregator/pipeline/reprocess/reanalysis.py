@@ -4,7 +4,7 @@ import logging
 from dataclasses import replace
 
 from aggregator.config import Config
-from aggregator.happenings.labels import label_story
+from aggregator.happenings.labels import label_happenings
 from aggregator.model import Story, TaggedPerson
 from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.read_stages import ReadPipeline
@@ -41,11 +41,11 @@ class Reanalyser:
             return story
 
     def _analyse(self, stored: Story) -> Story:
-        stored = label_story(stored)  # first, because a promotion gets no claim label
+        stored = label_happenings(stored)  # first, because a promotion gets no claim label
         story = self._combine(stored, self._pipeline.retag(stored))
         if story != stored and self._has_own_stages:
             story = self._combine(stored, self._run_all_stages(stored))
-        return label_story(story)
+        return label_happenings(story)
 
     def _run_all_stages(self, story: Story) -> Story:
         """Like `ReadPipeline.retag`, but a project's own stage without `retag` gets the text, as for an import."""

@@ -5,10 +5,10 @@ from datetime import UTC, datetime
 from functools import cache
 
 from aggregator.attribution import Attributor, load
-from aggregator.claims.stage import label_story
+from aggregator.claims.stage import label_claim
 from aggregator.clusters.profile import profile
-from aggregator.happenings import labels
 from aggregator.happenings.classifier import load_classifier
+from aggregator.happenings.labels import label_happenings
 from aggregator.model import Mention, Page, Story, to_json
 from aggregator.query.analysis import stems
 from aggregator.query.states import derived_keywords
@@ -38,7 +38,7 @@ def warm_up() -> Story:
     reading.story = extract(reading)
     reading.story = extract_dates(reading)
     classify_page(reading)
-    story = label_story(labels.label_story(reading.story))
+    story = label_claim(label_happenings(reading.story))
     Attributor(load()).attributions(story.title, story.body)
     profile(story.title, story.body)
     stems(story.body)
