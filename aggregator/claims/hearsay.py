@@ -115,7 +115,7 @@ def _has_firsthand_opening(article: Article) -> bool:
 
 def _reports_statement(article: Article, sentence: Sentence) -> bool:
     """Whether somebody speaks on the record about what the headline says."""
-    if is_hearsay(sentence) or not article.count_shared_words(sentence):
+    if not article.count_shared_words(sentence) or is_hearsay(sentence):
         return False
     if _OCCASION.search(sentence.narration):
         return True

@@ -83,9 +83,8 @@ class StoryForms:
         return forms
 
     def _of_text(self, text: str) -> list[str]:
-        return sorted(
-            {form for token in set(tokens(unicodedata.normalize("NFC", text))) for form in self._of_token(token)}
-        )
+        lines = filter(self.has_forms, unicodedata.normalize("NFC", text).split("\n"))
+        return sorted({form for token in set(tokens("\n".join(lines))) for form in self._of_token(token)})
 
 
 def stemmer_language(code: str | None) -> str:

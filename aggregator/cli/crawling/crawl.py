@@ -83,6 +83,8 @@ def _crawl(config: Config, console: Console, sites: Sequence[str], output_format
     with Run(config, due=due_at) as run:
         names = names if sites or due else _enabled_sites(run)
         previous = {history.site: history.state for history in load_histories(run.index) if history.state}
+        if names and not previous:  # a first crawl will need the workers, so they start while the feeds are read
+            run.pool.ready()
         results = progress.CrawlProgress(Console(quiet=True) if quiet else console, run.site_counts, previous)
         with progress.live_table(console, run.site_counts, results.finished):
             if names:

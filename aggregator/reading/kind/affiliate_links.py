@@ -14,7 +14,8 @@ MAX_PREFACE_LINES = 3
 MIN_LINK_CHARS, MAX_LINK_CHARS = 4, 60  # of a link's text, by which it is found in the body
 MAX_URL_CHARS = 500
 AFFILIATE_URL = re.compile(any_of("affiliate_links", "url patterns"))
-PRICE = re.compile(r"[$£€]\d{1,4}(?:\.\d\d)?\b(?![,.]\d| ?[mb]illion)|\b\d{1,4}(?:,\d\d)? ?€")
+CURRENCIES = "$£€"
+PRICE = re.compile(rf"[{CURRENCIES}]\d{{1,4}}(?:\.\d\d)?\b(?![,.]\d| ?[mb]illion)|\b\d{{1,4}}(?:,\d\d)? ?€")
 
 
 def is_shop_post(reading: Reading, body: str, lines: Sequence[str] = ()) -> bool:
@@ -24,7 +25,7 @@ def is_shop_post(reading: Reading, body: str, lines: Sequence[str] = ()) -> bool
     """
     if any(map(discloses_commission, takewhile(lambda line: line not in body, lines[:MAX_PREFACE_LINES]))):
         return True
-    if len(PRICE.findall(body)) < MIN_PRICES:
+    if sum(map(body.count, CURRENCIES)) < MIN_PRICES or len(PRICE.findall(body)) < MIN_PRICES:  # counting is faster
         return False
     urls = set()
     for link in reading.tree.iter("a"):
