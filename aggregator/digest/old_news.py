@@ -7,9 +7,10 @@ from dataclasses import replace
 from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted
-from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS, is_denial, is_reversal
+from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS, is_denial
 from aggregator.ranking.events import WeightedEvent, group_by_event
 from aggregator.ranking.headline import topic_words
+from aggregator.ranking.reversals import takes_back
 from aggregator.ranking.weight import MAJOR_HAPPENINGS, count_outlets, is_major_news
 from aggregator.ranking.wording import MAX_CHARS, has_wording, stems
 
@@ -37,15 +38,19 @@ def with_major_news(stories: Iterable[Story], people: Collection[str]) -> tuple[
 
 def _with_new_turn(stories: Sequence[Story], known: Sequence[Story], followed: Collection[str]) -> tuple[Story, ...]:
     """A statement on the record is a turn only after a rumour. A followed person's first major news always is."""
-    known_turns = {turn for story in known for turn in _find_turns(story)}
+    titles = [story.title for story in known]
+    known_turns = {turn for story in known for turn in _find_turns(story, titles)}
     new_turns = (TURNS | {"confirmed"} if "rumour" in known_turns else TURNS) - known_turns
     major = with_major_news(stories, [person for person in followed if not with_major_news(known, [person])])
-    return tuple(story for story in stories if _find_turns(story) & new_turns or story in major)
+    return tuple(story for story in stories if _find_turns(story, titles) & new_turns or story in major)
 
 
-def _find_turns(story: Story) -> set[str]:
+def _find_turns(story: Story, shown_titles: Sequence[str]) -> set[str]:
     """What the headline reports, whether it reverses or confirms something, and the status of the story's claim."""
-    wordings = {"reversal": is_reversal(story.title), "confirmation": has_wording(story.title, "confirmation")}
+    wordings = {
+        "reversal": takes_back(story.title, shown_titles),
+        "confirmation": has_wording(story.title, "confirmation"),
+    }
     status = story.main_claim.status if story.evidence and story.main_claim else None
     return set(filter(None, (*news_happenings(story), *filter(wordings.get, wordings), status)))
 
