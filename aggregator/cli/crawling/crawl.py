@@ -22,6 +22,7 @@ from aggregator.imports import fast_imports
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.crawl_history import load_histories
 from aggregator.operations.retention import free_space_on_failure
+from aggregator.operations.site_status import SiteState
 from aggregator.pipeline import crawl as crawling
 from aggregator.pipeline.run import Run
 from aggregator.schedule import queue
@@ -89,6 +90,11 @@ def _crawl(config: Config, console: Console, sites: Sequence[str], output_format
         with progress.live_table(console, run.site_counts, results.finished):
             if names:
                 crawling.crawl(run, names, on_finished=results.finish_site)
+    _report(run, console, previous, output_format, quiet=quiet)
+
+
+def _report(run: Run, console: Console, previous: Mapping[str, SiteState], output_format: str, *, quiet: bool) -> None:
+    """Print the results, and exit with an error status if the crawl failed."""
     status = exit_status.INTERRUPTED if run.is_interrupted or run.error else _check_results(run.site_counts)
     if output_format == "json":
         print_lines([json.dumps({site: counts.to_dict() for site, counts in run.site_counts.items()}, indent=2)])
