@@ -18,6 +18,7 @@ from aggregator.cli.crawling.crawl import crawl_sites
 from aggregator.cli.events.list import list_events
 from aggregator.cli.stories.digest import write_digest
 from aggregator.cli.stories.search import search_stories
+from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.demo import project
 from aggregator.demo.outlets import FIRST_PORT, DemoOutlets
@@ -70,8 +71,9 @@ def run_demo(
         port = first_port(folder)
     demo_project = project.DemoProject.at(folder, port, datetime.now(UTC))
     # Before changing directory, because the program may have been started by a relative path.
+    program = _program_command()
     next_steps = NEXT_STEPS.format(
-        couple=COUPLE, program=_program_command(), folder=quote(str(folder)), original_folder=quote(str(Path.cwd()))
+        couple=COUPLE, program=program, folder=quote(str(folder)), original_folder=quote(str(Path.cwd()))
     )
     os.chdir(folder)
     os.environ[FIRST_PORT_VARIABLE] = str(port or FIRST_PORT)
@@ -84,6 +86,9 @@ def run_demo(
         _run_examples(console, demo_project.yesterday)
         console.rule("what to type next", align="left")
         console.print(next_steps, soft_wrap=True, highlight=False, markup=False)
+        if demo_project.now.date() < datetime.now(UTC).date():
+            command = f"{program} demo {quote(str(folder))} --fresh"
+            print_message(f"note: this demo's news ends on {demo_project.now.date()}. To start over, run: {command}")
         if stay:
             from aggregator.cli.services.serve import serve_web  # imports FastAPI
 

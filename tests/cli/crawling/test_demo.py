@@ -65,6 +65,14 @@ def assert_suggested_commands_work(output: str) -> None:
         assert result.returncode == 0, shell_line + result.stderr
 
 
+def test_an_old_demo_says_how_to_get_current_news(tmp_path: Path) -> None:
+    folder, port = tmp_path / "demo", find_free_ports(4)
+    project.DemoProject.at(folder, port, datetime.now(UTC) - timedelta(days=3))
+    result = run_demo(folder, "--port", str(port))
+    assert f"demo {folder} --fresh" in result.stderr
+    assert "](http://127.0.0.1:" in result.stdout.partition("# Celebrity digest")[2]
+
+
 def test_the_demo_finds_free_ports_and_remembers_them(tmp_path: Path) -> None:
     first = first_port(tmp_path)
     with socket.create_server(("127.0.0.1", first + 1)):
