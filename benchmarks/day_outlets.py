@@ -10,6 +10,7 @@ from threading import Thread
 LATEST_FEED = "/feed"
 DUE_FEED = "/feed-due"  # lists the pages of the current crawl, because the minimal spider has no page log
 SCRIPT_OR_BODY = re.compile(rb"<script\b.*?</script>|(<body\b[^>]*>)", re.I | re.S)  # a script may contain "<body>"
+PARAGRAPH_TAG = re.compile(rb"<p\b", re.I)
 TEASER_WORDS = ("singer", "wedding", "tour", "actor", "returns", "film", "award", "family", "reveals", "summer", "show")
 
 
@@ -83,6 +84,8 @@ class ChangingOutlet:
 
 def add_surroundings(html: bytes, rng: random.Random) -> bytes:
     """The page with a new advertisement at its top, and new teasers at its end."""
+    if not PARAGRAPH_TAG.search(html):  # scripts may draw this page, and the teasers would be its only text
+        return html
     token = f"{rng.getrandbits(64):x}"
     advertisement = (
         f'<div class="ad-slot" id="ad-{token}"><script>loadAd("{token}")</script>'
