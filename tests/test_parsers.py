@@ -3,9 +3,10 @@
 import io
 import json
 import tempfile
+from contextlib import contextmanager
 from pathlib import Path
 
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from aggregator.errors import AggregatorError, BadInput
@@ -51,18 +52,30 @@ JSON = st.recursive(
 )
 
 
+@contextmanager
+def accepting_unknown_happening():
+    """That is the one error which the query parser documents."""
+    try:
+        yield
+    except BadInput as error:
+        if not str(error).startswith("Unknown happening"):
+            raise
+
+
 @SETTINGS
 @given(TEXT)
+@example("happening:|")
 def test_any_query_can_be_parsed(text: str) -> None:
-    query = parser.parse(text)
-    assert all(note.strip() for note in query.notes)
+    with accepting_unknown_happening():
+        assert all(note.strip() for note in parser.parse(text).notes)
 
 
 @SETTINGS
 @given(st.sampled_from(["published:", "fetched:"]), TEXT)
 def test_any_date_in_a_query_can_be_parsed(field: str, text: str) -> None:
-    assert parser.parse(f"{field}[{text} TO *]").node
-    assert parser.parse(f"{field}{text}").node
+    with accepting_unknown_happening():
+        assert parser.parse(f"{field}[{text} TO *]").node
+        assert parser.parse(f"{field}{text}").node
 
 
 @SETTINGS
