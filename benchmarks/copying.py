@@ -113,6 +113,8 @@ def _measure_compacted_size(address: str) -> int:
     parsed_address = ElasticAddress.parse(address)
     with closing(ElasticServer(parsed_address, timeout_s=300)) as server, server.client() as client:
         client.indices.forcemerge(index=f"{parsed_address.name}*", max_num_segments=1)
+        client.indices.refresh(index=f"{parsed_address.name}*")  # until then, the old segments count too
+        client.indices.flush(index=f"{parsed_address.name}*")
         sizes = client.indices.stats(index=f"{parsed_address.name}*", metric="store")
     return int(sizes["_all"]["primaries"]["store"]["size_in_bytes"])
 
