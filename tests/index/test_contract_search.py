@@ -151,7 +151,8 @@ def test_more_occurrences_of_a_word_rank_higher(unused_index: Index) -> None:
     assert scores[-1] > 0
 
 
-def test_filters_add_nothing_to_a_score(index: Index) -> None:
+def test_filters_add_nothing_to_a_score(unused_index: Index) -> None:
+    index = unused_index
     index.put([make_story("a", "Zora Quill"), make_story("b", "Else")])
     index.refresh()
     (unfiltered,) = index.search(Search(Words("zora"))).hits
@@ -160,7 +161,8 @@ def test_filters_add_nothing_to_a_score(index: Index) -> None:
     assert filtered.score == pytest.approx(unfiltered.score)
 
 
-def test_each_kind_of_query_node_scores_as_specified(index: Index) -> None:
+def test_each_kind_of_query_node_scores_as_specified(unused_index: Index) -> None:
+    index = unused_index
     index.put([make_story("a", "Zora Quill"), make_story("b", "Else", at=1), make_story("c", "A zora", at=2)])
     index.refresh()
 
