@@ -2,6 +2,8 @@
 
 import shutil
 from collections.abc import Iterator
+from functools import partialmethod
+from itertools import count
 from pathlib import Path
 
 import pytest
@@ -10,6 +12,7 @@ from starlette.testclient import TestClient
 
 from aggregator.index import Index, open_index
 from aggregator.people.gazetteer import loading
+from aggregator.web.requests.rate import TokenBuckets
 from tests.support.skipping import skip_unless_ci
 from tests.support.web import (
     add_stories,
@@ -51,6 +54,13 @@ CHROMIUM_ARGS = (  # no background traffic, and no sandbox because that doesn't 
     "--no-first-run",
     f"--disable-features={','.join(DISABLED_FEATURES)}",
 )
+
+
+@pytest.fixture
+def frozen_rate_limits(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Used-up requests never come back, however slow the machine is."""
+    times_s = count(step=1e-6)
+    monkeypatch.setattr(TokenBuckets, "__init__", partialmethod(TokenBuckets.__init__, clock=lambda: next(times_s)))
 
 
 @pytest.fixture(scope="session")

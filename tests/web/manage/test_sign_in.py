@@ -81,6 +81,7 @@ def test_a_session_ends_when_the_user_signs_out_and_after_its_lifetime(user: For
     assert sessions.load_session(user.index, cookie, NOW.now) is None
 
 
+@pytest.mark.usefixtures("frozen_rate_limits")
 def test_only_failed_attempts_are_limited(user: FormUser) -> None:
     keys = [user.sign_in(name=f"key-{number}") for number in range(sign_in.MAX_FAILURES + 1)]
     attempts = ["wrong"] * sign_in.MAX_FAILURES + keys[:1]

@@ -1,3 +1,4 @@
+import pytest
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
@@ -43,6 +44,7 @@ def test_the_oldest_client_is_evicted_at_the_limit() -> None:
     assert buckets.wait_s(f"{MAX_CLIENTS - 1}") > 0
 
 
+@pytest.mark.usefixtures("frozen_rate_limits")
 def test_too_many_requests_return_429_with_retry_after(sample_index: Index) -> None:
     client = make_client(make_app(sample_index, web_rate=0.1))
     assert client.get("/robots.txt").status_code == 200
@@ -53,6 +55,7 @@ def test_too_many_requests_return_429_with_retry_after(sample_index: Index) -> N
     assert response.headers["content-security-policy"]
 
 
+@pytest.mark.usefixtures("frozen_rate_limits")
 def test_addresses_in_the_same_ipv6_network_share_a_limit(sample_index: Index) -> None:
     app = make_app(sample_index, web_rate=0.1)
     addresses = ("2001:db8:0:1::1", "2001:db8:0:1:ffff::2")

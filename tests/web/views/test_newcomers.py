@@ -297,6 +297,7 @@ def test_an_unwritable_journal_returns_503_without_revealing_its_path(
     assert "people.jsonl" in caplog.text
 
 
+@pytest.mark.usefixtures("frozen_rate_limits")
 def test_each_key_has_its_own_rate_limit(filled_index: Index, people_file: Path, auth: dict[str, str]) -> None:
     client = make_client(make_review_app(filled_index, people_file, web_rate=10.0))
     statuses = [client.get(PATH, headers=auth).status_code for _ in range(11)]
