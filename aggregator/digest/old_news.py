@@ -22,7 +22,7 @@ def drop_old_news(
     events: Iterable[WeightedEvent], shown: Iterable[Story], followed: Collection[str] = ()
 ) -> Iterator[WeightedEvent]:
     """An event that returns keeps only the stories with the development, so that one of them gives the headline."""
-    shown_by_event = group_by_event(shown)
+    shown_by_event = group_by_event(sorted(shown, key=lambda story: story.time))
     for event in events:
         if not (known := shown_by_event.get(event.id)):
             yield event
