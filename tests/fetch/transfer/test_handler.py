@@ -42,7 +42,7 @@ def test_time_in_the_queue_does_not_count_towards_the_timeout(fetcher: Fetcher, 
 
 
 def test_a_very_slow_response_times_out(fetcher: Fetcher, server: HostileServer) -> None:
-    settings: dict[str, Any] = {"RETRY_TIMES": 0, "DOWNLOAD_TIMEOUT": 0.5}
+    settings: dict[str, Any] = {"RETRY_TIMES": 0, "DOWNLOAD_TIMEOUT": 0.5, "ROBOTSTXT_OBEY": False}
     result = fetcher.fetch(server.url("/drip?interval=0.02"), ALLOWED_PRIVATE_HOSTS=[server.address], **settings)
     assert result.outcomes[server.url("/drip?interval=0.02")].reason == "timeout"
 
