@@ -3,7 +3,6 @@
 import io
 import json
 import tempfile
-from contextlib import contextmanager
 from pathlib import Path
 
 from hypothesis import example, given
@@ -19,7 +18,7 @@ from aggregator.sites.opml import Subscription, read_opml
 from aggregator.spiders.discovery import feeds, sitemaps
 from aggregator.text import jsonlines, tables
 from aggregator.text.encodings import decode_text
-from tests.support.fuzzing import fuzz_settings
+from tests.support.fuzzing import accepting_unknown_happening, fuzz_settings
 
 SETTINGS = fuzz_settings()
 URL = "https://quay.example/feed"
@@ -50,16 +49,6 @@ JSON = st.recursive(
     lambda inner: st.one_of(st.lists(inner, max_size=4), st.dictionaries(st.text(max_size=8), inner, max_size=4)),
     max_leaves=12,
 )
-
-
-@contextmanager
-def accepting_unknown_happening():
-    """That is the one error which the query parser documents."""
-    try:
-        yield
-    except BadInput as error:
-        if not str(error).startswith("Unknown happening"):
-            raise
 
 
 @SETTINGS

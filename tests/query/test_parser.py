@@ -3,12 +3,13 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from hypothesis import assume, given
+from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.query.fields import FIELDS, Lookup
 from aggregator.query.nodes import And, Between, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from aggregator.query.parser import MAX_DEPTH, MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
+from tests.support.fuzzing import accepting_unknown_happening
 
 PEOPLE = {"zora quill": ("zora-quill",), "kit": ("kit-ambrose", "kit-thorn")}
 NOVEMBER = datetime(2026, 11, 1, tzinfo=UTC)
@@ -272,11 +273,11 @@ def test_lowercase_or_between_two_terms_is_an_operator() -> None:
     st.one_of(st.text(max_size=60), st.lists(st.one_of(SYNTAX_PIECES, st.text(max_size=3)), max_size=25).map("".join))
 )
 def test_no_input_raises_or_exceeds_the_size_limit(text: str) -> None:
-    assume("happening:" not in text.lower())  # an unknown happening is the only error
-    parsed = parse_with_lookup(text)
-    assert count_terms(parsed.node) <= 3 * MAX_TERMS
-    assert all(note.endswith((".", "?")) for note in parsed.notes)
-    assert len(parsed.notes) == len(set(parsed.notes))
+    with accepting_unknown_happening():
+        parsed = parse_with_lookup(text)
+        assert count_terms(parsed.node) <= 3 * MAX_TERMS
+        assert all(note.endswith((".", "?")) for note in parsed.notes)
+        assert len(parsed.notes) == len(set(parsed.notes))
 
 
 def count_terms(node: Node) -> int:

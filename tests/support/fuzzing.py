@@ -1,8 +1,11 @@
-"""Hypothesis settings that try the same examples on every run, except under `python -m tests.fuzz`."""
+"""Support for property tests. They try the same examples on every run, except under `python -m tests.fuzz`."""
 
 import os
+from contextlib import contextmanager
 
 from hypothesis import HealthCheck, settings
+
+from aggregator.errors import BadInput
 
 EXAMPLES_VARIABLE = "FUZZ_EXAMPLES"
 DEFAULT_EXAMPLES = 40
@@ -22,3 +25,13 @@ def fuzz_settings() -> settings:
         max_examples=requested_examples or min(DEFAULT_EXAMPLES, settings.default.max_examples),
         suppress_health_check=list(HealthCheck),
     )
+
+
+@contextmanager
+def accepting_unknown_happening():
+    """Ignore the one error that the query parser documents."""
+    try:
+        yield
+    except BadInput as error:
+        if not str(error).startswith("Unknown happening"):
+            raise
