@@ -56,7 +56,7 @@ class QueryDescriber:
             case Or(parts):
                 return _either([self._pieces(part, chips) for part in parts])
             case Not(part):
-                return [_without(piece) for piece in self._pieces(part, chips)]
+                return [_without(pieces)] if (pieces := self._pieces(part, chips)) else []
             case Words(text, field):
                 return _merge([_piece_in_field(field, phrase) for phrase in _describe_words(text, chips)], " and ")
             case Phrase(text) | Prefix(text) | Fuzzy(text):
@@ -139,11 +139,13 @@ def _either(parts: Sequence[list[Piece]]) -> list[Piece]:
     single_pieces = [part[0] for part in parts if len(part) == 1]
     if len(single_pieces) == len(parts) and len({preposition for preposition, _ in single_pieces}) == 1:
         return _merge(single_pieces, " or ")
-    return [("", " or ".join(filter(None, map(_join, parts))))]
+    return [("", " or ".join(f"({_join(part)})" if len(part) > 1 else _join(part) for part in parts if part))]
 
 
-def _without(piece: Piece) -> Piece:
-    preposition, phrase = piece
+def _without(pieces: Sequence[Piece]) -> Piece:
+    preposition, phrase = pieces[0]
+    if len(pieces) > 1 or not preposition:
+        return "not", f"({_join(pieces)})"
     return ("without", phrase) if preposition == "with" else ("not", f"{preposition} {phrase}")
 
 
