@@ -12,6 +12,7 @@ import tarfile
 import tempfile
 from collections.abc import Iterator
 from contextlib import closing
+from datetime import UTC, datetime
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
@@ -20,6 +21,7 @@ from urllib.request import urlopen
 from fastapi.routing import iter_route_contexts
 
 import settings
+from aggregator.archive.compaction import MIN_AGE, compact
 from aggregator.cli.commands import LazyCommands
 from aggregator.index import Index, open_index
 from aggregator.model import to_dict
@@ -119,6 +121,7 @@ def create_project(project: Path) -> None:
         index.regroup(
             {moved.id: next(story.cluster for story in others if story.cluster != moved.cluster)}, by="editor"
         )
+    compact(project / "var/archive", datetime.now(UTC) + 2 * MIN_AGE, pack=True)
 
 
 def _write_xz(path: Path, text: str) -> None:
