@@ -9,6 +9,7 @@ import sqlite3
 import threading
 import time
 from collections.abc import Callable
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import TracebackType
@@ -108,7 +109,10 @@ class FaultInjector:
 
     def _hold_write_lock(self) -> None:
         """Hold the database's write lock, so that all other writers wait."""
-        with sqlite3.connect(Path(self._case.address.removeprefix("embedded:")) / "record.sqlite") as record:
+        with (
+            closing(sqlite3.connect(Path(self._case.address.removeprefix("embedded:")) / "record.sqlite")) as record,
+            record,
+        ):
             record.execute("BEGIN IMMEDIATE")
             time.sleep(LOCK_HELD_S)
 

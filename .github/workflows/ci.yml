@@ -25,7 +25,7 @@ jobs:
       - name: Install the base system
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates git make openssl procps python3 python3-venv
+          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates git make openssl procps python3 python3-venv tzdata
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
@@ -34,7 +34,7 @@ jobs:
           distribution: temurin
           java-version: "21"
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part == 'installed'
+        if: matrix.part == 'installed' # that part also runs the quick tests on the newest Python, in Sydney's zone
         with:
           init-shell: none
       - run: .ci/run ${{ matrix.part }}

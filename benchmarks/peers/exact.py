@@ -1,6 +1,6 @@
 """A tagging baseline: case-sensitive, whole-word matching of names.
 
-`python -m benchmarks.peers.exact NAMES.json IN.jsonl OUT.jsonl`
+`python benchmarks/peers/exact.py NAMES.json IN.jsonl OUT.jsonl`
 Writes {id, title: [name], text: [name]} for each story, and prints {build_s, tag_s} in CPU seconds.
 """
 

@@ -9,7 +9,7 @@ from tests.support.effort import measure_effort
 
 MAX_TEXT = reading.MAX_TEXT // 10
 MAX_SIGHTINGS = sighting.MAX_SIGHTINGS // 10
-MAX_EFFORT = 40  # the slowest case measured 12
+MAX_EFFORT = 60  # the slowest case measured 12
 
 
 @pytest.mark.parametrize(

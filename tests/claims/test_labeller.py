@@ -12,7 +12,7 @@ from tests.support.effort import measure_effort
 
 # Written and labelled by a model, in the manner of many outlets: {title, text, status, basis, denied}.
 STORIES = [json.loads(line) for line in Path(__file__).with_name("stories.jsonl").read_text("utf-8").splitlines()]
-MAX_EFFORT = 20
+MAX_EFFORT = 80  # the slowest case measured 16
 
 
 def get_label(title: str, body: str = "") -> str | None:

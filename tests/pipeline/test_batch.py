@@ -1,7 +1,7 @@
 """`Batch` combines separate calls into one."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import count
 from types import SimpleNamespace
 
@@ -16,6 +16,15 @@ def run_all(batch: Batch[int, int], items: Sequence[int]) -> list[int | BaseExce
         return await asyncio.gather(*map(batch, items), return_exceptions=True)
 
     return asyncio.run(submit_all())
+
+
+def submit_from_thread(loop: asyncio.AbstractEventLoop, submit: Callable[[int], None], item: int) -> None:
+    """Block until the item is waiting in the batch, so that the running call cannot end first."""
+
+    async def start_task() -> None:
+        submit(item)  # its task starts before the loop hands this coroutine's result to the thread
+
+    asyncio.run_coroutine_threadsafe(start_task(), loop).result(WAIT_LIMIT_S)
 
 
 def test_each_caller_gets_its_own_result_and_calls_are_shared() -> None:
@@ -82,7 +91,7 @@ def test_items_submitted_during_and_just_after_a_call_share_the_next_batch() -> 
         def call(items: Sequence[int]) -> list[int]:
             calls.append(list(items))
             if items[0] == 1:
-                loop.call_soon_threadsafe(submit, 2)  # while the first call is made
+                submit_from_thread(loop, submit, 2)  # while the first call is made
             return list(items)
 
         batch: Batch[int, int] = Batch(call, wait_s=0, apart_s=0.01)
@@ -109,7 +118,7 @@ def test_a_slower_call_is_followed_by_a_longer_pause(
 
         def call(items: Sequence[int]) -> list[int]:
             if items[0] == 1:
-                loop.call_soon_threadsafe(lambda: tasks.append(loop.create_task(batch(2))))
+                submit_from_thread(loop, lambda item: tasks.append(loop.create_task(batch(item))), 2)
             return list(items)
 
         batch: Batch[int, int] = Batch(call, wait_s=0)
@@ -136,7 +145,7 @@ def test_items_that_take_much_memory_do_not_wait_for_the_pause(arrives_during_th
             calls.append(list(items))
             if items == [1]:
                 for item in (40,) if arrives_during_the_pause else (40, 60):
-                    loop.call_soon_threadsafe(submit, item)
+                    submit_from_thread(loop, submit, item)
             return list(items)
 
         batch: Batch[int, int] = Batch(call, wait_s=0, apart_s=3600, size_of=int, max_waiting_bytes=100)

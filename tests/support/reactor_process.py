@@ -3,12 +3,13 @@
 import asyncio
 import logging
 import multiprocessing
-import warnings
 from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import contextmanager
 
 from scrapy.utils.reactor import install_reactor
+
+from tests.support.warning_filters import apply_warning_filters
 
 
 def start_reactor_process() -> ProcessPoolExecutor:
@@ -17,7 +18,7 @@ def start_reactor_process() -> ProcessPoolExecutor:
 
 
 def _initialize() -> None:
-    warnings.simplefilter("error")
+    apply_warning_filters()
     asyncio.set_event_loop(asyncio.new_event_loop())
     install_reactor("twisted.internet.asyncioreactor.AsyncioSelectorReactor")
 

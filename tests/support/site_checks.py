@@ -6,7 +6,6 @@ The call and its result are passed as pickles, through a temporary file.
 import os
 import pickle
 import sys
-import warnings
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -19,6 +18,7 @@ from aggregator.sites.inspection import SiteInspection, inspect_site
 from aggregator.spiders.base import NewsSpider
 from tests.support import forked
 from tests.support.waiting import WAIT_LIMIT_S
+from tests.support.warning_filters import apply_warning_filters
 
 
 def make_check_config(*hosts: str) -> Config:
@@ -65,7 +65,7 @@ def _call_in_subprocess(function: Any, *arguments: object) -> Any:
 
 def _run_pickled_call(path: Path) -> None:
     function, arguments = pickle.loads(path.read_bytes())
-    warnings.simplefilter("error")
+    apply_warning_filters()
     path.write_bytes(pickle.dumps(function(*arguments)))
 
 

@@ -69,7 +69,7 @@ def test_a_kill_loses_nothing_acknowledged_and_leaves_no_lock(tmp_path: Path) ->
 
 def test_stories_that_a_killed_process_did_not_index_are_found_after_reopening(tmp_path: Path) -> None:
     create_index(tmp_path)
-    with sqlite3.connect(tmp_path / "record.sqlite") as db:  # as if the rows were not indexed yet
+    with closing(sqlite3.connect(tmp_path / "record.sqlite")) as db, db:  # as if the rows were not indexed yet
         db.execute("INSERT INTO changes (row) SELECT row FROM stories")
     db.close()
     shutil.rmtree(list_fulltext_folders(tmp_path)[0])
@@ -89,7 +89,7 @@ def test_a_damaged_fulltext_index_is_rebuilt_at_opening(tmp_path: Path, damage: 
         case "truncated":
             (folder / "meta.json").write_bytes((folder / "meta.json").read_bytes()[:40])
         case _:
-            with sqlite3.connect(tmp_path / "record.sqlite") as db:
+            with closing(sqlite3.connect(tmp_path / "record.sqlite")) as db, db:
                 db.execute("UPDATE fulltext SET name = 'fulltext-v0-old'")
             db.close()
             folder.rename(tmp_path / "fulltext-v0-old")
@@ -187,7 +187,7 @@ def test_an_index_closed_while_another_process_writes_catches_up_after_reopening
 @pytest.mark.parametrize(("version", "advice"), [(99, "install the newer version"), (1, "replay --all")])
 def test_an_index_of_another_version_is_rejected(tmp_path: Path, version: int, advice: str) -> None:
     create_index(tmp_path)
-    with sqlite3.connect(tmp_path / "record.sqlite") as db:
+    with closing(sqlite3.connect(tmp_path / "record.sqlite")) as db, db:
         db.execute(f"PRAGMA user_version = {version}")
     db.close()
     with pytest.raises(IndexVersionError, match=f"schema {version},.*{advice}"):
@@ -197,7 +197,7 @@ def test_an_index_of_another_version_is_rejected(tmp_path: Path, version: int, a
 def create_schema_2_index(folder: Path) -> None:
     """Create an index of schema 2, which had no key-value store."""
     create_index(folder)
-    with sqlite3.connect(folder / "record.sqlite") as db:
+    with closing(sqlite3.connect(folder / "record.sqlite")) as db, db:
         db.execute("DROP TABLE register")
         db.executescript(f"{UNDO_SCHEMA_6} PRAGMA user_version = 2")
     db.close()
@@ -237,7 +237,7 @@ def test_the_error_for_an_invalid_database_names_the_file(tmp_path: Path) -> Non
 
 def test_a_database_that_breaks_while_open_raises_index_unavailable(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path / "index")
-    with sqlite3.connect(tmp_path / "index" / "record.sqlite") as db:
+    with closing(sqlite3.connect(tmp_path / "index" / "record.sqlite")) as db, db:
         db.execute("DROP TABLE stories")
     db.close()
     with pytest.raises(IndexUnavailable, match="stories"):
@@ -248,7 +248,7 @@ def test_a_database_that_breaks_while_open_raises_index_unavailable(tmp_path: Pa
 
 def test_a_stored_story_that_cannot_be_decoded_raises_a_version_error(tmp_path: Path) -> None:
     create_index(tmp_path)
-    with sqlite3.connect(tmp_path / "record.sqlite") as db:
+    with closing(sqlite3.connect(tmp_path / "record.sqlite")) as db, db:
         db.execute("UPDATE stories SET story = '{}' WHERE id = 'a'")
     db.close()
     index = EmbeddedIndex(tmp_path)
