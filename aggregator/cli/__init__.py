@@ -9,6 +9,7 @@ from typing import NoReturn
 from aggregator.cli.commands import LazyCommands
 from aggregator.cli.program import app as app
 from aggregator.cli.terminal.output import print_message
+from aggregator.cli.terminal.zones import print_zone_note
 from aggregator.errors import AggregatorError
 from aggregator.imports import fast_imports
 
@@ -35,6 +36,7 @@ def main() -> None:
     finally:
         if flush_error := _flush_stdout():
             _exit_with_error(flush_error)
+        print_zone_note()
 
 
 def _exit_with_error(message: str) -> NoReturn:

@@ -97,17 +97,18 @@ def load(path: str, setting: str) -> Any:
         raise BadSetting(f"{setting}: {path!r} cannot be imported ({error}); use the form module.Class") from error
 
 
-def write(folder: Path, sites: Sequence[str] = SITES, *, contact: str = "") -> tuple[Path, ...]:
+def write(folder: Path, sites: Sequence[str] = SITES, *, contact: str = "", timezone: str = "UTC") -> tuple[Path, ...]:
     """Create a project in a new or empty directory, and return its files, sorted. Raises BadInput.
 
     sites: the spider modules that it crawls in addition to its own `spiders` package.
-    contact: the value of CONTACT.
+    contact, timezone: the values of CONTACT and TIMEZONE.
     """
     try:
         if folder.exists() and any(folder.iterdir()):
             raise BadInput(f"{str(folder)!r} is not empty; choose a new directory")
         folder.mkdir(parents=True, exist_ok=True)
         _write_files(folder, sites)
+        _set_value(folder / "settings" / "digest.py", "TIMEZONE", json.dumps(timezone))
         if contact:
             _set_value(folder / "settings" / "crawl.py", "CONTACT", json.dumps(contact))
     except OSError as error:

@@ -3,6 +3,7 @@
 import re
 from contextlib import suppress
 from datetime import datetime
+from difflib import get_close_matches
 from functools import cache
 from zoneinfo import ZoneInfo, available_timezones
 
@@ -34,7 +35,10 @@ def normalise_timezone(text: str) -> str:
     names = _zones_by_name().get(_fold(text), [])
     offsets = {tuple(map(ZoneInfo(name).utcoffset, _WINTER_AND_SUMMER)) for name in names}
     if len(offsets) != 1:
-        raise BadInput(f"unknown time zone {text!r}; use for example Europe/London, or Los Angeles")
+        places = {name: zones[0] for name, zones in _zones_by_name().items() if zones[0][-1].islower()}  # not "EST"
+        similar = get_close_matches(_fold(text), places, 1, cutoff=0.8)
+        hint = f"did you mean {places[similar[0]]}?" if similar else "use for example Europe/London, or Los Angeles"
+        raise BadInput(f"unknown time zone {text!r}; {hint}")
     return names[0]
 
 

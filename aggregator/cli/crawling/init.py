@@ -15,6 +15,8 @@ from aggregator.config import project
 from aggregator.errors import BadInput
 from aggregator.fetch.identity import user_agent
 from aggregator.sites.catalogue import load_news_spiders
+from aggregator.text.machine_zone import describe_zone_mismatch
+from aggregator.watch.hours import normalise_timezone
 
 if TYPE_CHECKING:  # imports Scrapy
     from aggregator.spiders.base import NewsSpider
@@ -40,6 +42,7 @@ def create_project(
         str, typer.Option("--contact", metavar="ADDRESS", help="Your URL or mail address, which crawled sites see.")
     ] = "",
     empty: Annotated[bool, typer.Option("--empty", help="Include no built-in site, to crawl only your own.")] = False,
+    timezone: Annotated[str, typer.Option(metavar="ZONE", help="Your time zone, such as Europe/London.")] = "UTC",
 ) -> None:
     """Create a project with its own settings, pipelines and spiders.
 
@@ -51,17 +54,20 @@ def create_project(
 
         aggregator init gossip && cd gossip && aggregator doctor
 
-        aggregator init chismes --language es --site tmz
+        aggregator init chismes --language es --site tmz --timezone America/Mexico_City
     """
     if empty and (sites or languages):
         raise BadInput("--empty includes no built-in site; leave it out, or leave out --site and --language")
+    timezone = normalise_timezone(timezone)
     if not sites and not languages and not empty and sys.stdin.isatty():
         sites, languages = _prompt_for_sites()
         contact = contact or typer.prompt(CONTACT_QUESTION, default="", show_default=False, err=True)
     contact = contact.strip()
     user_agent(contact)  # rejects one that cannot be sent
     modules = () if empty else _spider_modules(sites or (), languages or ())
-    print_lines(map(str, project.write(folder, modules, contact=contact)))
+    print_lines(map(str, project.write(folder, modules, contact=contact, timezone=timezone)))
+    if mismatch := describe_zone_mismatch(timezone):
+        print_message(mismatch)
     _print_next_steps(folder, contact)
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from aggregator.cli.arguments.options import ListFormat
 from aggregator.cli.arguments.project_index import open_project_index
-from aggregator.cli.terminal.formatting import add_row, make_table, pluralize
+from aggregator.cli.terminal.formatting import add_row, format_time, make_table, pluralize
 from aggregator.cli.terminal.output import print_lines, stdout_console
 from aggregator.config import Config
 from aggregator.index import Index
@@ -74,4 +74,4 @@ def _print_table(rows: Iterable[dict[str, Any]], clock: Clock) -> None:
 
 
 def _format_local_time(iso_time: str | None, clock: Clock) -> str:
-    return f"{datetime.fromisoformat(iso_time).astimezone(clock.zone):%Y-%m-%d %H:%M:%S}" if iso_time else ""
+    return format_time(datetime.fromisoformat(iso_time), clock, "%Y-%m-%d %H:%M:%S") if iso_time else ""

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from math import ceil
 
+from aggregator.cli.terminal.formatting import format_time
 from aggregator.cli.terminal.output import print_lines, write_stdout
 from aggregator.index import Index
 from aggregator.query.nodes import Between, Node
@@ -25,7 +26,7 @@ def print_histogram(
     """Print the count for each period, oldest first. Raises BadInput if there are too many periods."""
     periods = count_over_time(index, query, clock, unit, date_range, stand_ins)
     if output_format == "table":
-        print_lines(_bar_chart(periods, unit))
+        print_lines(_bar_chart(periods, unit, clock))
     elif output_format == "csv":
         write_stdout(["start,stories\r\n", *(f"{period.start.isoformat()},{period.stories}\r\n" for period in periods)])
     else:
@@ -34,9 +35,9 @@ def print_histogram(
         )
 
 
-def _bar_chart(periods: Sequence[Period], unit: Unit) -> Iterator[str]:
+def _bar_chart(periods: Sequence[Period], unit: Unit, clock: Clock) -> Iterator[str]:
     largest = max((period.stories for period in periods), default=0) or 1
     time_format = "%Y-%m-%d %H:%M" if unit == "hour" else "%Y-%m-%d"
     for period in periods:
         bar = "█" * ceil(period.stories * MAX_BAR_WIDTH / largest)
-        yield f"{period.start:{time_format}} {period.stories:6} {bar}".rstrip()
+        yield f"{format_time(period.start, clock, time_format)} {period.stories:6} {bar}".rstrip()

@@ -1,5 +1,6 @@
 """`aggregator watch`, and the subcommands that list, show, pause, resume and remove watches."""
 
+import sys
 from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 
@@ -162,7 +163,7 @@ def _print_table(watches: Iterable[Watch], last_messages: Mapping[str, datetime]
             f"{watch.name} ({notes})" if notes else watch.name,
             watch.query,
             pace,
-            watch.quiet,
+            f"{watch.quiet} {watch.timezone}" if watch.quiet and sys.stdout.isatty() else watch.quiet,
             last_message,
             channels,
         )
