@@ -157,3 +157,24 @@ def test_an_exclusion_applies_where_the_docs_say(text, meaning):
 
 def test_a_very_long_chain_of_signs_gets_a_note():
     assert "plain words" in parse("x" + " OR y -z" * 499).notes[0]
+
+
+@pytest.mark.parametrize(
+    ("text", "meaning"),
+    [
+        ("Zora Quill but not x or y", "Zora Quill -x -y"),
+        ("Zora Quill, except x or y", "Zora Quill -x -y"),
+        ("Zora Quill except x OR y", "Zora Quill -x -y"),
+        ("Zora Quill except x, y and z", "Zora Quill -x -y -z"),
+        ("Zora Quill but not u, v, w, x, y or z", "Zora Quill -u -v -w -x -y -z"),
+        ('"Zora Quill" but not "x or y" or Milo Vance', '"Zora Quill" -"x or y" -Milo Vance'),
+        ("w except site:x or site:y", "w -site:x -site:y"),
+        ("w except x site:y or site:z", "w -x site:y OR site:z"),
+        ("w except x AND y", "w -x AND y"),
+        ("(w except x or y) or z", "(w -x -y) OR z"),
+        ("w except x or y except z", "w -x OR y -z"),
+        ("w NOT x or y", "(w -x) OR y"),
+    ],
+)
+def test_a_list_after_except_is_excluded(text, meaning):
+    assert parse(text, LOOKUP).node == parse(meaning, LOOKUP).node
