@@ -78,3 +78,17 @@ def test_looking_up_a_band_returns_its_members_too() -> None:
 def test_an_ordinary_word_in_capitals_needs_evidence_beside_it(text: str, is_band: bool) -> None:
     tagger = Tagger(Gazetteer.of([make_entry("AGAIN", occupations=("band",), needs=frozenset({"music"}))]))
     assert bool(tagger.tag("A night of music", text).people) is is_band
+
+
+@pytest.mark.parametrize(
+    ("title", "is_band"),
+    [
+        ("AGAIN Tops Album Chart", True),
+        ("AGAIN's New Album Tops Billboard 200", True),
+        ("AGAIN fans walk out of the singer's concert", False),
+        ("AGAIN: Fans Walk Out Of Singer's Concert", False),
+    ],
+)
+def test_a_word_in_capitals_may_be_the_subject_of_a_headline(title: str, is_band: bool) -> None:
+    tagger = Tagger(Gazetteer.of([make_entry("AGAIN", occupations=("band",), needs=frozenset({"music"}))]))
+    assert bool(tagger.tag(title, "The album and its first song came out before a concert.").people) is is_band
