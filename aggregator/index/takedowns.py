@@ -81,7 +81,7 @@ class TakedownCache:
         if not self._keys:
             return False
         return site_key(site) in self._keys or any(
-            story_id(spelling) in self._keys for url in urls for spelling in _spellings(url)
+            story_id(spelling) in self._keys for url in urls for spelling in url_spellings(url)
         )
 
     def has_page(self, page: Page) -> bool:
@@ -110,7 +110,7 @@ def lift_takedown(index: Index, url_or_site: str, now: datetime, by: str, reason
     raise BadInput(f"{url_or_site} has not been taken down; `aggregator forget --list` lists all takedowns")
 
 
-def _spellings(url: str) -> set[str]:
+def url_spellings(url: str) -> set[str]:
     rest = url.partition("://")[2].removeprefix("www.")
     return {url, *(f"{scheme}://{www}{rest}" for scheme in ("http", "https") for www in ("", "www."))}
 
