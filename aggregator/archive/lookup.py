@@ -17,7 +17,7 @@ from aggregator.model import Page
 MAX_CACHED_FILES = 256
 SCAN_BYTES = 1 << 20
 HEAD_BYTES = 8_192  # of a record; its date follows its URL
-GZIP_START = re.compile(rb"\x1f\x8b\x08")
+GZIP_START = re.compile(runs.GZIP_START)
 RECORD_DATE = re.compile(rb"WARC/.+\n(?:.+\r\n)*?WARC-Date: (\S+)\r")
 
 

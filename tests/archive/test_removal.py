@@ -1,5 +1,6 @@
 """Removing pages from an archive file, while the other pages keep their exact bytes."""
 
+import gzip
 import os
 from pathlib import Path
 
@@ -55,10 +56,12 @@ def test_a_missing_file_is_ignored(tmp_path: Path) -> None:
     assert remove_pages(tmp_path / "gone.warc.gz", is_odd) == 0
 
 
-def test_a_damaged_tail_is_dropped_when_the_file_is_rewritten(tmp_path: Path) -> None:
+def test_a_last_page_that_is_cut_off_is_removed_like_others(tmp_path: Path) -> None:
     path = write_archive(tmp_path, 4)
     path.write_bytes(path.read_bytes()[:-10])
-    assert remove_pages(path, is_odd) == 1
+    content, damage = path.read_bytes(), []
+    assert (remove_pages(path, match_nothing, damage), damage, path.read_bytes()) == (0, [], content)
+    assert remove_pages(path, is_odd) == 2
     assert [record.page.url[-1] for record in runs.read_records(path)] == ["0", "2"]
 
 
@@ -90,3 +93,9 @@ def test_the_leftover_of_a_killed_removal_is_deleted(tmp_path: Path) -> None:
     leftover.write_bytes(path.read_bytes())
     assert remove_pages(path, match_nothing) == 0
     assert not leftover.exists()
+
+
+def test_pages_that_are_compressed_as_one_stay_and_are_reported(tmp_path: Path) -> None:
+    path, damage = write_archive(tmp_path, 3), []
+    path.write_bytes(content := gzip.compress(gzip.decompress(path.read_bytes())))
+    assert (remove_pages(path, is_odd, damage), damage, path.read_bytes()) == (0, [0], content)

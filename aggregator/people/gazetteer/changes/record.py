@@ -11,6 +11,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from aggregator.archive.locks import lock_across_machines
 from aggregator.errors import BadInput
 from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer.changes import location
@@ -127,7 +128,8 @@ def locked(path: Path) -> Iterator[None]:
         ) from error
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX)
-        yield
+        with lock_across_machines(location.fallback_directory(path) / ".people.lock", fcntl.LOCK_EX):
+            yield
     finally:
         os.close(descriptor)
 
