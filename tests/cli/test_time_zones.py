@@ -69,7 +69,7 @@ def test_a_name_that_contradicts_the_clock_is_not_suggested(monkeypatch):
 @pytest.mark.usefixtures("populated_dir", "terminal")
 @pytest.mark.parametrize("command", ["search", "stats", "schedule", "search --over hour"])
 def test_a_terminal_names_another_zone_once(run, monkeypatch, command):
-    run("job", "heat")
+    assert run("job", "retention").returncode == 0
     assert run(*command.split()).stderr.count("times are in UTC") == 1
     monkeypatch.setenv("AGGREGATOR_TIMEZONE", "America/Los_Angeles")
     assert "times are in" not in run(*command.split()).stderr

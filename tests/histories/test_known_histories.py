@@ -1,6 +1,7 @@
 """Histories that random ones reach rarely or never. `History` checks the promises after each crawl."""
 
 import json
+from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -8,10 +9,12 @@ import pytest
 from aggregator.archive import runs
 from aggregator.digest.edits import load_edits, update_edits
 from aggregator.index import forwarding
+from aggregator.index.pagelog import story_at
 from aggregator.operations.retention import apply_retention
 from aggregator.pipeline.exports import csv_lines, story_to_dict
 from aggregator.pipeline.imports import import_files
 from tests.support import inline_crawl
+from tests.support.backends import temporary_server_index
 from tests.support.changing_outlet import ChangingOutlet
 from tests.support.history import START, open_history
 
@@ -170,3 +173,32 @@ def test_a_replay_knows_which_posts_were_listed_at_once_in_any_order_of_the_arch
 
     monkeypatch.setattr(runs, "read_records", read_latest_first)
     history.rebuild()
+
+
+@pytest.mark.parametrize("backend", ["embedded", pytest.param("elasticsearch", marks=pytest.mark.elasticsearch)])
+def test_a_url_with_two_imported_stories_leads_to_the_newer_and_a_takedown_removes_both(
+    request, tmp_path, outlet, small_gazetteer, backend
+):
+    server = nullcontext("") if backend == "embedded" else temporary_server_index(request.getfixturevalue(backend))
+    with server as address, open_history(tmp_path, outlet, address) as history:
+        post, other = outlet.publish(), outlet.publish()
+        history.crawl(70)
+        successor = outlet.reuse_url(post)
+        history.crawl(5)
+        history.index.delete_pages([record.url for record in history.index.scan_pages(None)])
+        assert story_at(post.urls[0], history.index).title == successor.title
+        history.update_record(successor)
+        assert [story.title for story in history.stories(post)] == [post.title]
+        history.forget(post)
+        assert [story.title for story in history.stories()] == [other.title]
+
+
+@pytest.mark.parametrize("position", [0, 1])
+def test_a_takedown_does_not_follow_a_redirect_to_another_post(history, outlet, position):
+    deleted, target = outlet.publish(), outlet.publish()
+    history.crawl(5)
+    outlet.rename(deleted)
+    history.crawl()
+    outlet.delete(deleted, target)
+    history.crawl(370)
+    history.forget(outlet.posts[position])

@@ -32,7 +32,12 @@ class Histories(RuleBasedStateMachine):
         super().__init__()
         self.folder, self.address = folder, address
         self.exports = []
-        self.done = {"replay", "export"}  # since the last crawl; a repetition would show nothing new
+        self.done = {
+            "replay",
+            "export",
+            "forget",
+            "update",
+        }  # since the last crawl; a repetition would show nothing new
         self.stack = ExitStack()
 
     @initialize(has_numbers=st.booleans(), lacks_summaries=st.booleans(), is_blocking=st.booleans(), gap=POSITIONS)
@@ -86,6 +91,20 @@ class Histories(RuleBasedStateMachine):
         self.exports.append(self.history.export())
         self.history.import_file(pick(self.exports, position))
 
+    @precondition(lambda self: "forget" not in self.done)
+    @rule(position=POSITIONS)
+    def forget(self, position):
+        self.done.add("forget")
+        with self.history.branch() as history:
+            history.forget(pick([*self.history.shown.values()], position))
+
+    @precondition(lambda self: "update" not in self.done)
+    @rule(position=POSITIONS)
+    def update_record(self, position):
+        self.done.add("update")
+        with self.history.branch() as history:
+            history.update_record(pick([*self.history.shown.values()], position))
+
     def change_outlet(self, kind, position, other):
         outlet = self.outlet
         self.done.clear()
@@ -111,7 +130,7 @@ def run_histories(folder, address, count):
     is_fuzzing = EXAMPLES_VARIABLE in os.environ
     options = settings(
         max_examples=5 * count if is_fuzzing else count,
-        stateful_step_count=8,
+        stateful_step_count=10,
         phases=[Phase.generate],  # shrinking a history takes minutes
         report_multiple_bugs=False,
         suppress_health_check=list(HealthCheck),

@@ -1,5 +1,6 @@
 """A project that follows a `ChangingOutlet`, and checks the promises of docs/design.md after all that it does."""
 
+import json
 import shutil
 from collections import Counter, defaultdict
 from collections.abc import Iterator
@@ -16,8 +17,11 @@ from aggregator.archive import runs
 from aggregator.archive.compaction import compact
 from aggregator.config import Config
 from aggregator.index import Index, open_index
+from aggregator.index.pagelog import story_at
+from aggregator.index.takedowns import Takedown
 from aggregator.model import HEADLINE, Story
 from aggregator.operations.corrections.corrector import Corrector
+from aggregator.operations.takedown.forget import take_down
 from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.exports import json_lines
 from aggregator.pipeline.imports import import_files
@@ -62,6 +66,52 @@ class History:
 
     def undo(self, post: Post) -> None:
         self._corrector.undo(self.hidden.pop(post))
+
+    @contextmanager
+    def branch(self) -> Iterator["History"]:
+        """A copy of the project, for a step after which the stories no longer follow the outlet."""
+        archive = shutil.copytree(self.config.archive_dir, self.folder / uuid4().hex)
+        config = self._with_empty_index().model_copy(update={"archive_dir": archive})
+        with closing(open_index(config.index)) as index:
+            index.load(self.stories())
+            index.put_pages([*self.index.scan_pages(None)])
+            for kind in self.index.entry_kinds():
+                for entry in self.index.list_entries(kind):
+                    index.put_entry(kind, entry.key, entry.value, None)
+            yield History(config, index, self._clock, self.outlet)
+
+    def forget(self, post: Post) -> None:
+        """Take down the URLs of a post's stories. Every story at one of them must go, and no other."""
+        before, archived = self.stories(), self._archived_posts()
+        urls = {story.canonical_url for story in self.stories(post)}
+        for url in sorted(urls):
+            take_down(self.config, self.index, Takedown(url, False, datetime.now(UTC), "editor"))
+        others = {story.id for story in before if story.canonical_url not in urls}
+        assert {story.id for story in self.stories()} == others
+        posts = {self.outlet.find_post(story.title) for story in before if story.id not in others}
+        remaining = self._archived_posts()
+        assert post not in remaining, "the archive still has it"
+        assert all(remaining[other] for other in archived.keys() - posts), "the archive lost another post"
+        assert not any(alert.title.startswith(post.news) for alert in self.alerts())
+        replay(self.config, runs.list_files(self.config.archive_dir, runs.DONE))
+        assert not self.stories(post), "a replay brings it back"
+        assert all(self.index.get([*others])), "a replay removes another story"
+
+    def _archived_posts(self) -> Counter[Post]:
+        pages = [page for path in runs.walk_files(self.config.archive_dir) for page in runs.read_pages(path)]
+        texts = [page.headline.title if page.status != 200 and page.headline else page.body.decode() for page in pages]
+        return Counter(post for post in self.outlet.posts for text in texts if post.news in text)
+
+    def update_record(self, post: Post) -> None:
+        """Another program sends a post's URL with a new headline, text and date."""
+        before, url = self.stories(), self.stories(post)[-1].canonical_url
+        title, file = f"{post.news}, then hands two yachts to a neighbour", self.folder / "wire.json"
+        self.wait(120)
+        record = {"url": url, "title": title, "text": "The vessels had lain in Whitby.", "published": datetime.now(UTC)}
+        file.write_text(json.dumps(record, default=str), encoding="utf-8")
+        assert not any(step.error for step in import_files(self.index, self.config, [file]))
+        assert {story.id for story in self.stories()} == {story.id for story in before}
+        assert story_at(url, self.index).title == title
 
     def compact(self, *, pack: bool) -> None:
         compact(self.config.archive_dir, datetime.now(UTC) + timedelta(days=30), pack=pack)

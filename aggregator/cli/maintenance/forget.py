@@ -13,7 +13,7 @@ from aggregator.cli.terminal import log
 from aggregator.cli.terminal.formatting import format_day, format_time, pluralize
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message, spinner
 from aggregator.config import Config
-from aggregator.errors import BadInput
+from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
 from aggregator.operations.takedown.forget import take_down
@@ -81,6 +81,9 @@ def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: b
         print_message("1 duplicate at another URL remains; forget it by its own URL")
     elif result.copies:
         print_message(f"{result.copies} duplicates at other URLs remain; forget each by its own URL")
+    if result.busy_files:
+        names = ", ".join(path.name for path in result.busy_files)
+        raise AggregatorError(f"a running crawl still has its pages in {names}; repeat this when the crawl has ended")
 
 
 def _undo_takedown(index: Index, takedown: Takedown) -> None:
