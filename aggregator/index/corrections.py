@@ -36,6 +36,11 @@ def restore_decisions(story: Story, entry: StoreEntry | None) -> Story:
     return with_corrections(story, decisions.corrections)
 
 
+def load_decisions(index: Index, story_id: str) -> EditorDecisions:
+    entry = index.get_entry(KIND, story_id)
+    return from_dict(EditorDecisions, entry.value if entry else {})
+
+
 def add_correction(index: Index, story_id: str, correction: Correction) -> None:
     _edit_corrections(index, story_id, lambda corrections: (*_without(correction.id, corrections), correction))
 
@@ -74,10 +79,11 @@ def _without(correction_id: str, corrections: tuple[Correction, ...]) -> tuple[C
 def _edit_corrections(
     index: Index, story_id: str, edit: Callable[[tuple[Correction, ...]], tuple[Correction, ...]]
 ) -> None:
-    ids = sorted({story_id, *(story.id for story in index.get([story_id]) if story)})  # it may have been merged
-    for id in ids:
-        _edit_decisions(index, id, lambda decisions: replace(decisions, corrections=edit(decisions.corrections)))
-    index.correct(ids, lambda story: edit(story.corrections))
+    _edit_decisions(index, story_id, lambda decisions: replace(decisions, corrections=edit(decisions.corrections)))
+    index.correct([story_id], lambda story: edit(story.corrections))
+    (story,) = index.get([story_id])
+    if story and story.id != story_id:  # it has been merged, perhaps just now
+        _edit_corrections(index, story.id, edit)
 
 
 def _edit_decisions(index: Index, story_id: str, edit: Callable[[EditorDecisions], EditorDecisions]) -> None:

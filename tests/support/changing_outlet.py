@@ -1,7 +1,7 @@
 """An invented outlet whose posts change. It answers requests without a socket."""
 
 import random
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from email.utils import format_datetime
 
@@ -49,6 +49,7 @@ class ChangingOutlet:
         self.served: dict[Post, str] = {}  # the headline of the latest page of each post
         self._has_numbers = has_numbers
         self._has_summaries = has_summaries
+        self._copies: list[Post] = []
         self._by_url: dict[str, Post] = {}
 
     @property
@@ -80,8 +81,16 @@ class ChangingOutlet:
         post.title += " again"
         post.changes.add("text")
 
-    def rename(self, post: Post) -> None:
-        """Its earlier URLs redirect to the new one."""
+    def copy(self, post: Post) -> None:
+        """Print a post again today, under another URL and headline."""
+        copy = replace(post, title=f"{post.title} today", published=_current_minute(), urls=[])
+        self._copies.append(copy)
+        self._add_url(copy)
+
+    def rename(self, post: Post, *, redirects: bool = True) -> None:
+        """redirects: from its earlier URLs to the new one."""
+        if not redirects:
+            del self._by_url[post.urls[-1]]
         self.retitle(post)
         self._add_url(post)
         post.changes.add("url")
@@ -135,7 +144,7 @@ class ChangingOutlet:
             f"<item><title>{post.title}</title><link>{post.urls[-1]}</link>"
             f"<pubDate>{format_datetime(post.published)}</pubDate>"
             f"<description>{post.summary if self._has_summaries else ''}</description></item>"
-            for post in reversed(self.online)
+            for post in reversed(self.online + self._copies)
             if post.is_in_feed
         )
         return f'<rss version="2.0"><channel><title>Quay</title>{items}</channel></rss>'

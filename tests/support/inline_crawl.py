@@ -31,7 +31,7 @@ from pipelines.index import Index as IndexStage
 from pipelines.read import Read
 from tests.support.changing_outlet import FEED, SITEMAP, ChangingOutlet
 
-WRITES = frozenset({"put", "load", "delete", "correct", "regroup", "put_pages"})
+WRITES = frozenset({"put", "load", "update", "delete", "correct", "regroup", "put_pages"})
 
 
 class QuaySpider(base.NewsSpider):
@@ -61,14 +61,20 @@ class InlinePool:
 class FailingIndex:
     """Refuses to write stories and pages after some writes, so that a run stops between two of them."""
 
-    def __init__(self, index: Index, writes: float) -> None:
+    def __init__(self, index: Index, writes: float, before_write: Callable[[str], object] = lambda _: None) -> None:
+        self._before_write = before_write
         self._index = index
         self._writes_left = writes
 
     def __getattr__(self, name: str) -> Any:
         return partial(self._write, name) if name in WRITES else getattr(self._index, name)
 
+    def refresh(self) -> None:
+        self._before_write("refresh")
+        self._index.refresh()
+
     def _write(self, name: str, *arguments: Any) -> Any:
+        self._before_write(name)
         self._writes_left -= 1
         if self._writes_left < 0:
             raise IndexUnavailable("interrupted")
@@ -88,11 +94,13 @@ def inline_workers(config: Config) -> Iterator[None]:
         yield
 
 
-def crawl(config: Config, outlet: ChangingOutlet, *, writes: float = inf, is_reversed: bool = False) -> None:
+def crawl(
+    config: Config, outlet: ChangingOutlet, *, writes: float = inf, is_reversed: bool = False, **hooks: Any
+) -> None:
     """writes: how many succeed; the run is then recovered from the archive. is_reversed: the order of responses."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(
-            run_module, "open_configured_index", lambda _: FailingIndex(open_configured_index(config), writes)
+            run_module, "open_configured_index", lambda _: FailingIndex(open_configured_index(config), writes, **hooks)
         )
         with Run(config) as run:
             asyncio.run(_crawl_site(run, outlet, is_reversed))
