@@ -71,3 +71,5 @@ def restore_backup(
     with spinner("copying"):
         backups.restore(path, manifest, Config.load())
     print_message("restored; check it with `aggregator doctor`. The first search rebuilds the full-text index")
+    print_message("before you start the scheduler, repeat the takedowns and corrections made since the backup")
+    print_message("then run `aggregator crawl` and `aggregator watch skip`, so that nothing is sent twice")

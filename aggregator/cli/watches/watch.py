@@ -3,6 +3,7 @@
 import sys
 from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
+from typing import Annotated
 
 import typer
 
@@ -21,6 +22,7 @@ from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.watch import Watch, store
 from aggregator.watch.feed import current_feed_path
+from aggregator.watch.skipping import skip_news
 from aggregator.watch.state import load_bulletins, load_state, suspended_channels
 from aggregator.watch.status import last_delivery_times
 
@@ -136,6 +138,26 @@ def resume(name: WatchName) -> None:
     with open_project_index(Config.load()) as index:
         store.resume_watch(index, name, datetime.now(UTC))
     print_message(f"resumed watch {name}")
+
+
+@app.command()
+def skip(
+    until: Annotated[str, typer.Option(metavar="TIME", help="When the lost index stopped working.")] = "now",
+) -> None:
+    """After a restore, mark earlier alerts, digests and reports as sent.
+
+    Examples:
+
+        aggregator watch skip --until "3 hours ago"
+    """
+    config = Config.load()
+    clock = Clock.of(config.timezone)
+    end = clock.since(until)
+    if end > clock.now:
+        raise BadInput(f"{until!r} is in the future; give the time when the lost index stopped working")
+    with open_project_index(config) as index:
+        skip_news(index, config, end, clock.now)
+    print_message(f"news from before {format_time(end, clock)} counts as sent")
 
 
 @app.command()

@@ -1,0 +1,98 @@
+"""Another machine, a restored index or an outage repeats no news, and hides no loss."""
+
+import json
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from aggregator.digest import memory
+from aggregator.operations.health.stale import list_gaps
+from aggregator.schedule.work.digests import write_and_send
+from aggregator.watch import Watch, add_watch, list_watches
+from aggregator.watch.skipping import skip_news
+from aggregator.watch.store import pause_watch
+from tests.support import inline_crawl
+from tests.support.changing_outlet import ChangingOutlet
+from tests.support.history import START, open_history
+
+DAY = 24 * 60
+
+
+@pytest.fixture
+def history(tmp_path, small_gazetteer, long_digests):
+    with open_history(tmp_path, ChangingOutlet()) as history:
+        history.config = history.config.model_copy(update={"digest_to": (f"file:{history.folder}",)})
+        yield history
+
+
+def send_digests(history, machine):
+    """Returns the posts of each digest that was ever sent."""
+    config = history.config.model_copy(update={"digest_dir": history.folder / machine})
+    write_and_send(history.index, config, datetime.now(UTC))
+    digests = [json.loads(line)["digest"] for line in (history.folder / "digest.jsonl").read_text().splitlines()]
+    events = ((*digest["events"], *digest["also"]) for digest in digests)
+    return [[history.outlet.find_post(event.get("lead", event)["title"]) for event in day] for day in events]
+
+
+@pytest.mark.parametrize("is_upgrade", [False, True])
+def test_another_machine_sends_the_late_story_and_no_old_one(history, is_upgrade):
+    first = history.outlet.publish()
+    history.crawl(DAY + 5)
+    send_digests(history, "first")
+    if is_upgrade:
+        for entry in history.index.list_entries(memory.KIND):
+            history.index.delete_entry(memory.KIND, entry.key, entry.version)
+        send_digests(history, "first")
+    late = history.outlet.publish("Barnaby Thorne")
+    late.published -= timedelta(hours=20)
+    history.crawl(20)
+    send_digests(history, "second")  # it writes its own file for that day
+    history.wait(DAY)
+    assert send_digests(history, "second") == [[first], [late]]
+
+
+def test_the_memory_of_digests_holds_a_large_day_and_does_not_grow(index):
+    digests, day = memory.DigestMemory(index, "series"), START.date()
+    ids = {f"{number:060}": number < 10 for number in range(3000)}
+    digests.save(day, ids)
+    assert digests.load(day) == ids
+    later = day + timedelta(days=memory.MAX_DAYS)
+    digests.save(later, {})
+    digests.save(day, ids)
+    assert (digests.load(day), digests.load(later)) == (None, {})
+
+
+def test_a_restored_index_sends_only_what_the_lost_one_did_not(history):
+    add_watch(history.index, Watch("paused", "site:quay", ("feed",), START))
+    pause_watch(history.index, "paused")
+    first = history.outlet.publish()
+    history.crawl(5)
+    with history.branch() as restored:
+        history.outlet.publish("Barnaby Thorne")
+        history.crawl(DAY)
+        sent, failure = send_digests(history, "lost"), datetime.now(UTC)
+        history.wait(60)
+        during_outage = history.outlet.publish("Ines Calloway")
+        inline_crawl.crawl(restored.config, history.outlet)
+        restored.index.refresh()
+        skip_news(restored.index, restored.config, failure, datetime.now(UTC))
+        assert [alert.title for alert in restored.alerts()] == [first.title, during_outage.title]
+        assert send_digests(restored, "digests") == sent
+        history.wait(DAY)
+        assert send_digests(restored, "digests") == [*sent, [during_outage]]
+        assert [watch.is_paused for watch in list_watches(restored.index)] == [True, False]
+
+
+@pytest.mark.parametrize("has_sitemap", [False, True])
+def test_a_gap_that_no_source_fills_is_noted_for_a_week(history, monkeypatch, has_sitemap):
+    if not has_sitemap:
+        monkeypatch.setattr(inline_crawl.QuaySpider, "sitemaps", ())
+    first = history.outlet.publish()
+    history.crawl(5)
+    for post in (first, history.outlet.publish()):
+        history.outlet.drop_from_feed(post)
+    history.outlet.publish()
+    history.crawl(600)
+    history.crawl()
+    assert [site for site, *_ in list_gaps(history.index, datetime.now(UTC))] == ([] if has_sitemap else ["quay"])
+    assert not [*list_gaps(history.index, datetime.now(UTC) + timedelta(days=7))]
