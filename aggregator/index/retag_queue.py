@@ -15,7 +15,7 @@ from aggregator.version import __version__
 KIND = "retag"
 UPGRADE = "upgrade"  # the key of the task that a new version adds, and so does opening an index of an older schema
 VERSION_ENTRY = ("retag-version", "version")  # kind and key
-FIRST_RECORDED_VERSION = "0.7.0"  # an index without that entry has this version's tags, or had an older schema
+FIRST_RECORDED_VERSION = "0.8.0"  # an index without that entry has this version's tags, or had an older schema
 
 
 @dataclass(frozen=True, slots=True)
