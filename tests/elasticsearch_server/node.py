@@ -14,6 +14,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
+from urllib.error import HTTPError
 
 import psutil
 
@@ -186,6 +187,9 @@ def is_healthy(url: str, security: SecuritySettings | None = None) -> bool:
     try:
         with opener.open(request, timeout=5) as response:
             return json.load(response)["timed_out"] is False
+    except HTTPError as error:
+        error.close()
+        return False
     except (OSError, ValueError, KeyError):
         return False
 

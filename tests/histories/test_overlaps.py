@@ -15,7 +15,6 @@ from threading import Lock
 
 import pytest
 
-from aggregator.index.settling import without_held
 from aggregator.watch.checks import check_watches
 from aggregator.watch.digests import DigestService
 from tests.support import inline_crawl
@@ -165,12 +164,14 @@ def test_news_does_not_wait_for_the_end_of_its_crawl(tmp_path):
         assert [alert.title for alert in history.alerts()[2:]] == [history.outlet.posts[2].title]
 
 
-def test_a_crawl_that_never_ends_holds_no_story_for_good(tmp_path):
+def test_a_renamed_post_waits_for_its_merge_but_not_for_good(tmp_path):
     with crawl_after_changes(tmp_path) as (history, crawl):
         crawl.store_stories()
-        assert len(without_held(history.index, history.stories())) < len(history.stories())
+        renamed = max(history.stories(history.outlet.posts[1]), key=lambda story: story.first_seen)
+        history.index.regroup({renamed.id: renamed.id}, by="editor")  # so only the hold keeps it from being sent
+        assert renamed.id not in [alert.story for alert in history.alerts()]
         history.wait(7 * 60)
-        assert without_held(history.index, history.stories()) == history.stories()
+        assert renamed.id in [alert.story for alert in history.alerts()]
 
 
 @pytest.mark.parametrize("is_undo", [False, True])
