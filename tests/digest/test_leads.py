@@ -6,6 +6,7 @@ import pytest
 
 from aggregator.digest.excerpt import excerpt
 from aggregator.digest.leads import choose_lead
+from aggregator.model import TaggedPerson
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_next_step
 from aggregator.ranking.summary import choose_summary
@@ -19,7 +20,8 @@ NEWS = "Nova Vale has bought a retired river ferry and lives on it with two dogs
     ("title", "is_chosen"), [("Nova Vale moves onto her new ferry", True), ("Fans of Nova Vale queue at dawn", False)]
 )
 def test_a_free_story_replaces_a_paywall_only_if_it_has_the_news(title, is_chosen):
-    paid, free = make_story("a", TITLE, is_free=False), make_story("b", title, site="courier")
+    paid = make_story("a", TITLE, is_free=False, people=(TaggedPerson("nova-vale", "Nova Vale", "about", 1.0),))
+    free = make_story("b", title, site="courier")
     assert choose_headline([paid, free], "en") == paid
     assert choose_lead([paid, free], "en") == (free if is_chosen else paid)
 
