@@ -19,8 +19,8 @@ from twisted.python.failure import Failure
 from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, open_configured_index
+from aggregator.pipeline import edit_check, writer
 from aggregator.pipeline import run as run_module
-from aggregator.pipeline import writer
 from aggregator.pipeline.crawl import replay_unfinished
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.run import Run
@@ -87,6 +87,8 @@ def inline_workers(config: Config) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(pool, "ProcessPool", InlinePool)
         patch.setattr(pool, "_pipeline", ReadPipeline.of(config))
+        patch.setattr(run_module, "START_WAIT_S", 0)
+        patch.setattr(edit_check, "Batch", partial(edit_check.Batch, wait_s=0, apart_s=0))
         patch.setattr(writer, "BATCH_WAIT_S", 0)
         patch.setattr(writer, "BATCH_PAUSE_S", 0)
         patch.setattr("aggregator.pipeline.batch.PAUSE_FACTOR", 0)
