@@ -4,12 +4,15 @@ Runs the scorer of the benchmark data, which checks whose story each one is, and
 Exits with status 1 if a result misses its floor.
 """
 
+import argparse
+
 from benchmarks import labelled
 from benchmarks.known_items import run_scorer
 
 
 def main() -> None:
     """Run the benchmark."""
+    argparse.ArgumentParser(description=__doc__).parse_known_args()
     run_scorer(labelled.locate("by-celebrity", "score.py"), "by_celebrity")
 
 

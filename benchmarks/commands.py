@@ -97,7 +97,7 @@ def main() -> None:
         measure_metrics(results, folder)
         for command in options.commands:
             measure_command(results, command, folder, Path(scratch), options.stories)
-    results.check_floors("sizes")
+    results.check_floors("commands")
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@ Runs the scorer of the benchmark data, which makes queries from the stories' own
 Exits with status 1 if a result misses its floor.
 """
 
+import argparse
 import re
 import subprocess
 import sys
@@ -30,6 +31,7 @@ def run_scorer(scorer_file: Path, section: str) -> None:
 
 def main() -> None:
     """Run the benchmark."""
+    argparse.ArgumentParser(description=__doc__).parse_known_args()
     run_scorer(labelled.locate("known-items", "evaluate.py"), "known_items")
 
 

@@ -4,6 +4,7 @@ Reads one JSON object {site: {path: file}} from standard input and prints {site:
 standard input is closed, then prints the requests as JSON lines [seconds, site, path, status].
 """
 
+import argparse
 import asyncio
 import json
 import subprocess
@@ -112,4 +113,5 @@ async def _serve() -> None:
 
 
 if __name__ == "__main__":
+    argparse.ArgumentParser(description=__doc__).parse_args()
     asyncio.run(_serve())

@@ -4,6 +4,7 @@ Runs the scorer of the labelled data, which loads four sets of stories into proj
 libfaketime. Exits with status 1 if a result misses its floor.
 """
 
+import argparse
 import os
 import re
 import subprocess
@@ -18,6 +19,7 @@ _SCORES = re.compile(r"good (?P<good>\d+) of \d+, exact (?P<exact>\d+) of \d+")
 
 def main() -> None:
     """Pass the arguments on to the scorer, and compare its result with the floors."""
+    argparse.ArgumentParser(description=__doc__).parse_known_args()
     command = [sys.executable, str(labelled.locate("searches", "evaluate.py")), *sys.argv[1:]]
     environment = os.environ | {"AGG": str(Path(sys.executable).with_name("aggregator"))}
     output = subprocess.run(command, env=environment, stdout=subprocess.PIPE, text=True, check=False).stdout

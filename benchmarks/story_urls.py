@@ -51,7 +51,7 @@ def main() -> None:
     )
     if show:
         print(*(f"rejected: {url}" for url in missed), *(f"accepted: {url}" for url in accepted), sep="\n")
-    results.check_floors("addresses")
+    results.check_floors("story_urls")
 
 
 if __name__ == "__main__":

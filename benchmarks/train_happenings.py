@@ -9,9 +9,6 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from sklearn.feature_extraction import DictVectorizer
-from sklearn.linear_model import LogisticRegression
-
 from aggregator.happenings.classifier import CLASSIFIED_KINDS, WEIGHTS_FILE, HappeningClassifier
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.features import extract_features
@@ -69,6 +66,9 @@ def propose(units: Sequence[LabelledUnit], vocabulary: Collection[str]) -> Itera
 
 def train(proposals: Sequence[Proposal], vocabulary: frozenset[str]) -> HappeningClassifier:
     """Return a classifier without thresholds. Its weights are rounded as in the file."""
+    from sklearn.feature_extraction import DictVectorizer
+    from sklearn.linear_model import LogisticRegression
+
     pairs = {(feature, proposal.unit.person) for proposal in proposals for feature in proposal.features}
     people = Counter(feature for feature, _ in pairs)
     vectorizer = DictVectorizer()

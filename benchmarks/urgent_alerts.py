@@ -3,6 +3,7 @@
 Run `python -m benchmarks.urgent_alerts`. The classifier is not trained on these weeks.
 """
 
+import argparse
 import gzip
 import json
 import tempfile
@@ -61,6 +62,7 @@ def replay(folder: Path) -> None:
 
 
 def main() -> None:
+    argparse.ArgumentParser(description=__doc__).parse_args()
     with tempfile.TemporaryDirectory() as folder:
         replay(Path(folder))
         alerts = [

@@ -1,7 +1,9 @@
 """The cost of a large index: `python -m benchmarks.scale [--sizes 100000 1000000] [--backend NAME] [--keep DIR]`.
 
-Fills an index of each size with invented stories (`benchmarks/corpus.py`). Then it times searches, pages, adding
-stories and a backup, and measures disk and memory. Each index has its own process, and these take turns, so that a busy
+Fills an index of each size with invented stories (`benchmarks/corpus.py`). Then it times searches, pages, a crawl,
+adding stories and a backup, and measures disk and memory.
+
+Each index has its own process, and these take turns, so that a busy
 machine slows all sizes equally. No request is repeated. Before each, the web app's cache is emptied and a story is
 written, as during a crawl, which also expires the caches of the index.
 
@@ -13,6 +15,7 @@ import argparse
 import tempfile
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing
+from functools import partial
 from itertools import chain
 from pathlib import Path
 from statistics import mean, median
@@ -24,6 +27,7 @@ from aggregator.index import Index, open_index
 from aggregator.search.common_words import update_common_words
 from benchmarks.corpus import fill, time_of
 from benchmarks.results import Results
+from benchmarks.scale.crawls import time_crawls
 from benchmarks.scale.workloads import (
     BATCH_SIZE,
     TIMED_BATCHES,
@@ -41,7 +45,7 @@ from tests.support.backends import temporary_server_index
 from tests.support.effort import measure_unit_s
 
 SIZES = (100_000, 1_000_000)
-PARTS = ("read", "backup", "write")  # writing comes last, because it changes the index
+PARTS = ("read", "backup", "write", "crawl")  # the last two change the index
 SNAPSHOT_TIMEOUT_S = 1800
 
 
@@ -77,6 +81,10 @@ class ScaleBenchmark:
             self.report("adding a story", "ms", elapsed)
             self.report("adding a story, CPU", "ms", [writer.finish() for writer in writers])
             self._report_memory("writing", writers)
+
+    def crawl(self, first: int) -> None:
+        """Time a crawl of one story. first: the number of a story that all indexes have, with the weeks around it."""
+        self.report("crawl of one story", "s", [median(times) for times in time_crawls(self._addresses, first)])
 
     def backup(self) -> None:
         """Time `aggregator backup`, or a first snapshot on Elasticsearch."""
@@ -147,7 +155,11 @@ def measure(results: Results, backend: str, addresses: Mapping[int, str], parts:
             counts.append(index.counts())
     print(f"{backend + ', stories':36s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
     benchmark.report("disk", "MB", [count.size_bytes / 1e6 for count in counts])
-    for part, run in zip(PARTS, (benchmark.read, benchmark.backup, benchmark.write), strict=True):
+    for part, run in zip(
+        PARTS,
+        (benchmark.read, benchmark.backup, benchmark.write, partial(benchmark.crawl, min(addresses) // 2)),
+        strict=True,
+    ):
         if part in parts:
             run()
     print(f"  this machine counts to a million in {1000 * median(measure_unit_s() for _ in range(9)):.0f} ms")

@@ -32,7 +32,7 @@ NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed requests of each kind
 NAME_KINDS = ("name", "nickname", "misspelt name", "news")
 REPORT_PEOPLE = 3
 LONG_WORD_CHARS = 8  # a search corrects two mistakes in such a word, which is the slowest kind
-BATCH_SIZE, TIMED_BATCHES = 10, 500
+BATCH_SIZE, TIMED_BATCHES = 10, 100
 
 Request = Query | str  # a search, or the path of a page
 W = TypeVar("W", bound="Workload")

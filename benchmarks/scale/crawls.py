@@ -1,0 +1,60 @@
+"""Times `aggregator crawl` of a site with one new story, from the start of the process to its end."""
+
+import sys
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+
+from aggregator.model import Story
+from benchmarks.corpus import Corpus
+from benchmarks.crawl_setup import ROOT
+from benchmarks.outlets import OutletServer
+from benchmarks.resources import measure_command
+
+TIMED_CRAWLS = 5
+SPIDER = """from aggregator.spiders.base import NewsSpider
+
+
+class Outlet(NewsSpider):
+    name = "outlet"
+    feeds = {feeds}
+"""
+
+
+def time_crawls(addresses: Sequence[str], first: int) -> list[tuple[float, ...]]:
+    """Return the seconds of each crawl, for each index. first: the number of the story whose date the new ones get."""
+    turns = [_crawl_into_each(addresses, story) for story in Corpus().stories(TIMED_CRAWLS + 1, first)]
+    return list(zip(*turns[1:], strict=True))  # the first crawl builds the window file
+
+
+def _crawl_into_each(addresses: Sequence[str], story: Story) -> list[float]:
+    with tempfile.TemporaryDirectory() as folder:
+        page = Path(folder, "page.html")
+        page.write_text(_render(story), "utf-8")
+        with OutletServer({"outlet": {f"/news/the-story-{story.id}": str(page)}}) as outlets:
+            Path(folder, "outlet.py").write_text(SPIDER.format(feeds=tuple(outlets.feeds("outlet"))))
+            environment = {
+                "PYTHONPATH": folder,
+                "AGGREGATOR_SPIDER_MODULES": "outlet",
+                "AGGREGATOR_ALLOWED_PRIVATE_HOSTS": outlets.addresses["outlet"],
+                "AGGREGATOR_DOWNLOAD_DELAY": "0",
+                "AGGREGATOR_AUTOTHROTTLE_ENABLED": "false",
+                "AGGREGATOR_ARCHIVE_DIR": f"{folder}/archive",
+            }
+            return [_crawl(environment | {"AGGREGATOR_INDEX": address}) for address in addresses]
+
+
+def _crawl(environment: dict[str, str]) -> float:
+    usage = measure_command([sys.executable, "-m", "aggregator", "crawl", "--format", "json"], environment, ROOT)
+    if usage.status or '"new": 1' not in usage.output:
+        sys.exit(f"the crawl did not store its story:\n{usage.output[-3000:]}")
+    return usage.wall_s
+
+
+def _render(story: Story) -> str:
+    paragraphs = "".join(f"<p>{paragraph}</p>" for paragraph in story.body.split("\n\n"))
+    return (
+        f'<html lang="en"><head><title>{story.title}</title><meta property="og:type" content="article">'
+        f'<meta property="article:published_time" content="{story.time.isoformat()}"></head>'
+        f"<body><article><h1>{story.title}</h1>{paragraphs}</article></body></html>"
+    )
