@@ -1,0 +1,91 @@
+"""Parses the text and the cursor of a request."""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from functools import cache, partial
+
+from aggregator.errors import BadInput
+from aggregator.index import Index, Search
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import (
+    Exact,
+    Node,
+    all_of,
+    wanted_values,
+)
+from aggregator.query.parser import MAX_QUERY_CHARS
+from aggregator.search.names import NameRecogniser
+from aggregator.search.parsing import (
+    TypedQuery,
+    find_typed_phrase,
+    parse_user_query,
+)
+from aggregator.search.results import SearchRequest
+from aggregator.search.titles import PrintedPhrase
+
+# Seconds since 1970, whether the first page took the query for a phrase or a title, and the cursor for the index.
+_CURSOR = re.compile(r"([0-9]{1,11})([pt]?)\.(.+)", re.DOTALL)
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """A parsed request. search: its filters and paging, with the cursor for the index. now: what "news" refers to."""
+
+    request: SearchRequest
+    query: TypedQuery
+    search: Search
+    is_by_event: bool
+    now: datetime
+    is_stored_name: Callable[[str], bool]  # cached for all attempts
+
+    @property
+    def is_first_page(self) -> bool:
+        return self.search.after is None
+
+    def search_for(self, node: Node) -> Search:
+        return replace(self.search, query=all_of(self.query.ranked(node), self.search.query))
+
+    def cursor_for(self, index_cursor: str) -> str:
+        return f"{int(self.now.timestamp())}{_mark(self.query.phrase)}.{index_cursor}"
+
+
+def parse_request(
+    request: SearchRequest, index: Index, lookup: Lookup, names: Callable[[], NameRecogniser], now: datetime
+) -> Plan:
+    query = parse_user_query(request.text, index, lookup, is_literal=request.is_literal)
+    now, mark, after = _split_cursor(request.search.after, now)
+    if not request.is_literal and after is None:
+        query = query.with_phrase(find_typed_phrase(query, request.text, index, names))
+    elif mark:  # headlines that have come since must not change the meaning
+        query = query.with_phrase(PrintedPhrase(" ".join(request.text[:MAX_QUERY_CHARS].split()), mark == "t"))
+    node = query.parsed.node
+    wants_duplicates = not request.search.deduplicated or "copy" in wanted_values(node, "is")
+    is_by_event = request.is_by_event and not wants_duplicates and not any(wanted_values(node, "cluster"))
+    search = replace(request.search, after=after, deduplicated=not wants_duplicates)
+    return Plan(request, query, search, is_by_event, now, cache(partial(_is_stored_name, index)))
+
+
+def _split_cursor(after: str | None, now: datetime) -> tuple[datetime, str, str | None]:
+    """The hour in which the first page was requested, the `_mark` of its phrase, and the cursor for the index.
+
+    "News" refers to that hour, not to the exact time, so that a repeated request has the same results and cursor
+    until new stories arrive.
+    """
+    if after is None:
+        return now.replace(minute=0, second=0, microsecond=0), "", None
+    cursor = _CURSOR.fullmatch(after)
+    if cursor is None:
+        raise BadInput(f"{after[:80]!r} is not a cursor. Use `next` from the previous page")
+    return datetime.fromtimestamp(int(cursor[1]), UTC), cursor[2], cursor[3]
+
+
+def _is_stored_name(index: Index, text: str) -> bool:
+    return index.search(Search(Exact("name", text), limit=0)).total > 0
+
+
+def _mark(phrase: PrintedPhrase | None) -> str:
+    if phrase is None:
+        return ""
+    return "t" if phrase.is_title else "p"
