@@ -87,7 +87,7 @@ def inline_workers(config: Config) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(pool, "ProcessPool", InlinePool)
         patch.setattr(pool, "_pipeline", ReadPipeline.of(config))
-        patch.setattr(run_module, "START_WAIT_S", 0)
+        patch.setattr("aggregator.pipeline.site_details.START_WAIT_S", 0)
         patch.setattr(edit_check, "Batch", partial(edit_check.Batch, wait_s=0, apart_s=0))
         patch.setattr(writer, "BATCH_WAIT_S", 0)
         patch.setattr(writer, "BATCH_PAUSE_S", 0)
