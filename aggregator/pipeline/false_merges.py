@@ -19,7 +19,7 @@ def split_false_merge(index: Index, stored: Story, story: Story) -> bool:
     is_old_merge = stored.canonical_url != story.canonical_url and not stored.other_ids
     if not is_old_merge or story.kind == HEADLINE or not identity.has_fetch(stored, story):
         return False
-    if identity.is_same_post_after_redirect(story, replace(stored, first_seen=stored.fetched), story.canonical_url):
+    if identity.is_same_post_after_redirect(story, stored, story.canonical_url, url_first_seen=stored.fetched):
         return False
     texts = {text.text_hash: text for text in (*all_revisions(stored), as_revision(story))}
     own_hashes = {key for key, text in texts.items() if identity.are_duplicates(text, story)}
