@@ -3,6 +3,7 @@
 import re
 
 NOT_REQUESTED = 0  # in place of an HTTP status: the page was skipped because its site had blocked other requests
+REDIRECT_STATUSES = (301, 302, 303, 307, 308)
 BLOCKED_STATUSES = frozenset({NOT_REQUESTED, 401, 402, 403, 451})  # of pages that crawlers may not read
 # A user name may contain "@", and a password also "/" if it wasn't escaped. "USER:PASSWORD" is our own example.
 _URL_CREDENTIALS = re.compile(r"(?<=://)(?!USER:PASSWORD@)(?:[^\s/:\[]{0,300}:(?!\d+/)\S{0,2000}|[^\s/]{1,2000})@")

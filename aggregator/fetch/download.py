@@ -11,7 +11,7 @@ import aiohttp
 from yarl import URL
 
 from aggregator.config import Config
-from aggregator.errors import AggregatorError
+from aggregator.errors import REDIRECT_STATUSES, AggregatorError
 from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.identity import user_agent
 from aggregator.fetch.retry import BACKOFF_MAX_S
@@ -21,7 +21,6 @@ from aggregator.fetch.transfer.sessions import create_connector, create_crawl_se
 T = TypeVar("T")
 log = logging.getLogger(__name__)
 MAX_ATTEMPTS = 8  # in a row without a byte; with the default DOWNLOAD_DELAY, their pauses add up to 3 minutes
-REDIRECT_STATUSES = (301, 302, 303, 307, 308)
 TEMPORARY_STATUSES = (408, 429, 500, 502, 503, 504)
 
 

@@ -82,7 +82,7 @@ class ForkServer:
         self._requests, server_end = socket.socketpair()
         with server_end:
             command = [sys.executable, "-m", "aggregator.pipeline.fork_server", str(self._config.people_file)]
-            if not self._config.index.startswith("embedded:"):
+            if not self._config.embedded_dir:
                 command.append("aggregator.index.elastic.index")
             self._process = subprocess.Popen(
                 command, stdin=server_end.fileno(), stdout=subprocess.DEVNULL, start_new_session=True

@@ -9,19 +9,10 @@ from functools import cache, partial
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.query.fields import Lookup
-from aggregator.query.nodes import (
-    Exact,
-    Node,
-    all_of,
-    wanted_values,
-)
+from aggregator.query.nodes import Exact, Node, all_of, wanted_values
 from aggregator.query.parser import MAX_QUERY_CHARS
 from aggregator.search.names import NameRecogniser
-from aggregator.search.parsing import (
-    TypedQuery,
-    find_typed_phrase,
-    parse_user_query,
-)
+from aggregator.search.parsing import TypedQuery, find_typed_phrase, parse_user_query
 from aggregator.search.results import SearchRequest
 from aggregator.search.titles import PrintedPhrase
 

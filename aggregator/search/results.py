@@ -5,11 +5,7 @@ from dataclasses import dataclass, field
 
 from aggregator.index import IndexResponse, Search
 from aggregator.index.base import ClusterBucket
-from aggregator.query.nodes import (
-    Everything,
-    Node,
-    wanted_values,
-)
+from aggregator.query.nodes import Everything, Node, wanted_values
 from aggregator.search.meaning import Interpretation
 from aggregator.search.nearest import NearMatches
 

@@ -13,7 +13,7 @@ of `make elasticsearch`, for the next run. Exits with status 1 if a result misse
 
 import argparse
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from functools import partial
 from itertools import chain
@@ -155,11 +155,9 @@ def measure(results: Results, backend: str, addresses: Mapping[int, str], parts:
             counts.append(index.counts())
     print(f"{backend + ', stories':36s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
     benchmark.report("disk", "MB", [count.size_bytes / 1e6 for count in counts])
-    for part, run in zip(
-        PARTS,
-        (benchmark.read, benchmark.backup, benchmark.write, partial(benchmark.crawl, min(addresses) // 2)),
-        strict=True,
-    ):
+    runs: list[Callable[[], None]] = [benchmark.read, benchmark.backup, benchmark.write]
+    runs.append(partial(benchmark.crawl, min(addresses) // 2))
+    for part, run in zip(PARTS, runs, strict=True):
         if part in parts:
             run()
     print(f"  this machine counts to a million in {1000 * median(measure_unit_s() for _ in range(9)):.0f} ms")

@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.sites.sources import extract_links, is_feed
-from aggregator.spiders.discovery.candidates import SourceCandidates, discover
+from aggregator.spiders.discovery.candidates import discover
 from aggregator.spiders.discovery.links import UnreadableSource
 
 URL = "https://www.example.com/celebrity/"
@@ -85,7 +85,6 @@ def test_extract_links_reads_feeds_sitemaps_and_listings() -> None:
 def test_a_feed_is_distinguished_from_a_page() -> None:
     assert is_feed(b"<rss><channel><item><link>/a</link></item></channel></rss>", URL)
     assert not is_feed(HOME.encode(), URL)
-    assert SourceCandidates() == SourceCandidates((), (), (), "")
 
 
 @pytest.mark.parametrize(

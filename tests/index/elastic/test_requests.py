@@ -14,7 +14,7 @@ from aggregator.store.entries import update_entry
 from tests.support.backends import put_and_group, temporary_server_index
 from tests.support.inline_crawl import inline_workers
 from tests.support.old_schemas import downgrade
-from tests.support.stories import make_story
+from tests.support.stories import day, make_story
 
 pytestmark = pytest.mark.elasticsearch
 
@@ -64,7 +64,8 @@ def test_a_remembered_entry_does_not_overwrite_a_newer_one(index, address):
 def test_weeks_without_stories_cost_no_requests(index, count_requests):
     def add(days_apart):
         put_and_group(
-            index, [make_story(f"{days_apart}-{n}", "Nova Vale sails", at=-n * days_apart) for n in range(20)]
+            index,
+            [make_story(f"{days_apart}-{n}", "Nova Vale sails", published=day(-n * days_apart)) for n in range(20)],
         )
 
     add(0)

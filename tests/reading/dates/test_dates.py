@@ -264,5 +264,6 @@ def test_revisit_after_is_not_an_update() -> None:
 
 
 def test_a_date_outside_any_element_is_found() -> None:
-    for markup in ("5 November 2026", "<html class='caption'>5 November 2026<h1>Sails</h1>6 November 2026</html>"):
-        assert extract_story(f"{markup}{BODY}").published is not None
+    beside_headline = "<html class='caption'>5 November 2026<h1>Sails</h1>6 November 2026</html>"
+    days = [str(extract_story(f"{markup}{BODY}").published.date()) for markup in ("5 November 2026", beside_headline)]
+    assert days == ["2026-11-05", "2026-11-06"]
