@@ -98,6 +98,7 @@ nav:
       - internals/extraction.md
       - internals/people.md
       - internals/labels.md
+      - internals/posts.md
       - internals/grouping.md
       - internals/ranking.md
       - why.md

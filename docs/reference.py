@@ -6,6 +6,7 @@ Each section lies between two marker comments in its page. The text around them 
 import ast
 import importlib
 import re
+from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -19,6 +20,7 @@ from docs.python_reference import generate_reference
 DOCS = Path(__file__).parent
 SETTINGS = DOCS.parent / "settings"
 BEGIN, END = "<!-- `make docs` writes what follows -->", "<!-- end -->"
+MAX_REPEATED_CHARS = 40
 _CODE_OR_MARKUP = re.compile(r"(`[^`]*`)|([*|]|<(?=[a-zA-Z/]))")
 
 
@@ -66,14 +68,17 @@ def _walk_commands(group: Any, path: str) -> Iterator[tuple[str, Any]]:
 
 def _command_reference() -> Iterator[str]:
     all_commands = commands()
+    described: dict[tuple[str, str], str] = {}
     for task, names in COMMANDS_BY_TASK.items():
         yield f"## {task}\n"
         for path, command in all_commands.items():
             if path.split()[1] in names:
-                yield from _command_section(path, command)
+                yield from _command_section(path, command, described)
 
 
-def _command_section(path: str, command: Any) -> Iterator[str]:
+def _command_section(path: str, command: Any, described: dict[tuple[str, str], str]) -> Iterator[str]:
+    """described: by name and help, the first command with an option. Later ones link to it."""
+    repeated = defaultdict(list)
     heading_marks = "#" * (len(path.split()) + 1)
     description = (command.help or "").partition("Examples:")[0].strip()
     yield f"{heading_marks} {path}\n\n{_escape_markdown(description)}\n"
@@ -82,7 +87,12 @@ def _command_section(path: str, command: Any) -> Iterator[str]:
         name, help_text = parameter.get_help_record(context)
         if parameter.param_type_name == "argument":
             name = name.partition(" <")[0]
+        elif len(help_text) > MAX_REPEATED_CHARS and (first := described.setdefault((name, help_text), path)) != path:
+            repeated[first].append(f"`{name}`")
+            continue
         yield f"- `{name}`: {_escape_markdown(help_text)}"
+    for first, names in repeated.items():
+        yield f"- {', '.join(names)}: See [{first.partition(' ')[2]}](#{first.replace(' ', '-')})."
     if command.params:
         yield ""
 
