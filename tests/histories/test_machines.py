@@ -53,7 +53,7 @@ def test_another_machine_sends_the_late_story_and_no_old_one(history, is_upgrade
 
 def test_the_memory_of_digests_holds_a_large_day_and_does_not_grow(index):
     digests, day = memory.DigestMemory(index, "series"), START.date()
-    ids = {f"{number:060}": number < 10 for number in range(3000)}
+    ids = {f"{number:060}": "shown" if number < 10 else "omitted" for number in range(3000)}
     digests.save(day, ids)
     assert digests.load(day) == ids
     later = day + timedelta(days=memory.MAX_DAYS)

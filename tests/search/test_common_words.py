@@ -23,7 +23,7 @@ STORIES = (
     make_story("race", "A marathon", "The batter and the butter.", at=3),
     make_story("cake", "A cake", "Butter makes a better batter, say marathons.", at=4),
     make_story("bread", "Bread", "Butter for marathons.", at=5),
-    make_story("rare", "A harbor", "A zeppelin landed.", at=6),
+    make_story("rare", "A harbur", "A zeppelin landed.", at=6),
 )
 
 

@@ -74,4 +74,4 @@ def test_a_shop_has_no_stories_on_any_path() -> None:
 def test_most_listings_tags_galleries_and_shops_are_rejected() -> None:
     urls = read_non_story_urls()
     assert len(urls) == 100
-    assert len(find_rejected(urls)) / len(urls) >= tomllib.loads(FLOORS.read_text())["addresses"]["refused"]
+    assert len(find_rejected(urls)) / len(urls) >= tomllib.loads(FLOORS.read_text())["story_urls"]["refused"]

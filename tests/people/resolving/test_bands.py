@@ -83,12 +83,12 @@ def test_an_ordinary_word_in_capitals_needs_evidence_beside_it(text: str, is_ban
 @pytest.mark.parametrize(
     ("title", "is_band"),
     [
-        ("AGAIN Tops Album Chart", True),
-        ("AGAIN's New Album Tops Billboard 200", True),
-        ("AGAIN fans walk out of the singer's concert", False),
-        ("AGAIN: Fans Walk Out Of Singer's Concert", False),
+        ("MYTH Tops Album Chart", True),
+        ("MYTH's New Album Tops Billboard 200", True),
+        ("MYTH fans walk out of the singer's concert", False),
+        ("MYTH: Fans Walk Out Of Singer's Concert", False),
     ],
 )
 def test_a_word_in_capitals_may_be_the_subject_of_a_headline(title: str, is_band: bool) -> None:
-    tagger = Tagger(Gazetteer.of([make_entry("AGAIN", occupations=("band",), needs=frozenset({"music"}))]))
+    tagger = Tagger(Gazetteer.of([make_entry("MYTH", fame=2, occupations=("band",), needs=frozenset({"music"}))]))
     assert bool(tagger.tag(title, "The album and its first song came out before a concert.").people) is is_band

@@ -5,7 +5,7 @@ import fcntl
 import json
 import os
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -128,7 +128,9 @@ def locked(path: Path) -> Iterator[None]:
         ) from error
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX)
-        with lock_across_machines(location.fallback_directory(path) / ".people.lock", fcntl.LOCK_EX):
+        shared = location.fallback_directory(path)  # var/ may be on NFS
+        is_shared = location.locate(path, ".jsonl").parent != path.parent or not os.access(path.parent, os.W_OK)
+        with lock_across_machines(shared / ".people.lock", fcntl.LOCK_EX) if is_shared else nullcontext():
             yield
     finally:
         os.close(descriptor)
