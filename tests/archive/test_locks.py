@@ -44,6 +44,8 @@ def test_compaction_waits_for_a_reader(tmp_path):
 
 def test_one_process_at_a_time_writes_the_journal_of_people(tmp_path):
     path = tmp_path / "settings" / "people.toml"
+    (tmp_path / "var/journal").mkdir(parents=True)
+    (tmp_path / "var/journal/people.jsonl").touch()
     with record.locked(path), pytest.raises(BlockingIOError), record.locked(path):
         pass
 
