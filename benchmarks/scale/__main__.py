@@ -13,9 +13,8 @@ of `make elasticsearch`, for the next run. Exits with status 1 if a result misse
 
 import argparse
 import tempfile
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing
-from functools import partial
 from itertools import chain
 from pathlib import Path
 from statistics import mean, median
@@ -82,9 +81,9 @@ class ScaleBenchmark:
             self.report("adding a story, CPU", "ms", [writer.finish() for writer in writers])
             self._report_memory("writing", writers)
 
-    def crawl(self, first: int) -> None:
-        """Time a crawl of one story. first: the number of a story that all indexes have, with the weeks around it."""
-        self.report("crawl of one story", "s", [median(times) for times in time_crawls(self._addresses, first)])
+    def crawl(self) -> None:
+        """Time a crawl of one story."""
+        self.report("crawl of one story", "s", [median(times) for times in time_crawls(self._addresses)])
 
     def backup(self) -> None:
         """Time `aggregator backup`, or a first snapshot on Elasticsearch."""
@@ -155,8 +154,7 @@ def measure(results: Results, backend: str, addresses: Mapping[int, str], parts:
             counts.append(index.counts())
     print(f"{backend + ', stories':36s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
     benchmark.report("disk", "MB", [count.size_bytes / 1e6 for count in counts])
-    runs: list[Callable[[], None]] = [benchmark.read, benchmark.backup, benchmark.write]
-    runs.append(partial(benchmark.crawl, min(addresses) // 2))
+    runs = benchmark.read, benchmark.backup, benchmark.write, benchmark.crawl
     for part, run in zip(PARTS, runs, strict=True):
         if part in parts:
             run()

@@ -3,15 +3,22 @@
 import sys
 import tempfile
 from collections.abc import Sequence
+from contextlib import closing
 from pathlib import Path
 
+from aggregator.index import open_index
 from aggregator.model import Story
 from benchmarks.corpus import Corpus
 from benchmarks.crawl_setup import ROOT
 from benchmarks.outlets import OutletServer
 from benchmarks.resources import measure_command
 
-TIMED_CRAWLS = 5
+TIMED_CRAWLS = 3
+# The clock is set to the day of the story, because a large corpus ends in the future.
+PROGRAM = """import runpy, time_machine
+with time_machine.travel({now}):
+    runpy.run_module("aggregator", run_name="__main__")
+"""
 SPIDER = """from aggregator.spiders.base import NewsSpider
 
 
@@ -21,13 +28,15 @@ class Outlet(NewsSpider):
 """
 
 
-def time_crawls(addresses: Sequence[str], first: int) -> list[tuple[float, ...]]:
-    """Return the seconds of each crawl, for each index. first: the number of the story whose date the new ones get."""
-    turns = [_crawl_into_each(addresses, story) for story in Corpus().stories(TIMED_CRAWLS + 1, first)]
+def time_crawls(addresses: Sequence[str]) -> list[tuple[float, ...]]:
+    """Return the seconds of each crawl, for each index."""
+    turns = [[_crawl_next_story(address) for address in addresses] for _ in range(TIMED_CRAWLS + 1)]
     return list(zip(*turns[1:], strict=True))  # the first crawl builds the window file
 
 
-def _crawl_into_each(addresses: Sequence[str], story: Story) -> list[float]:
+def _crawl_next_story(address: str) -> float:
+    with closing(open_index(address)) as index:
+        (story,) = Corpus().stories(1, index.counts().stories)
     with tempfile.TemporaryDirectory() as folder:
         page = Path(folder, "page.html")
         page.write_text(_render(story), "utf-8")
@@ -40,12 +49,10 @@ def _crawl_into_each(addresses: Sequence[str], story: Story) -> list[float]:
                 "AGGREGATOR_DOWNLOAD_DELAY": "0",
                 "AGGREGATOR_AUTOTHROTTLE_ENABLED": "false",
                 "AGGREGATOR_ARCHIVE_DIR": f"{folder}/archive",
+                "AGGREGATOR_INDEX": address,
             }
-            return [_crawl(environment | {"AGGREGATOR_INDEX": address}) for address in addresses]
-
-
-def _crawl(environment: dict[str, str]) -> float:
-    usage = measure_command([sys.executable, "-m", "aggregator", "crawl", "--format", "json"], environment, ROOT)
+            program = PROGRAM.format(now=story.time.timestamp())
+            usage = measure_command([sys.executable, "-c", program, "crawl", "--format", "json"], environment, ROOT)
     if usage.status or '"new": 1' not in usage.output:
         sys.exit(f"the crawl did not store its story:\n{usage.output[-3000:]}")
     return usage.wall_s
