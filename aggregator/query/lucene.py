@@ -8,18 +8,16 @@ processes take turns.
 
 import fcntl
 import os
-from contextlib import redirect_stderr, suppress
+from contextlib import ExitStack, redirect_stderr, suppress
 from io import StringIO
 
 import luqum
 
-_folder = os.open(luqum.__path__[0], os.O_RDONLY)
-try:
-    with suppress(OSError):  # some file systems have no locks
+with ExitStack() as _stack, redirect_stderr(StringIO()):
+    with suppress(OSError):  # a zip file or a file system without locks
+        _folder = os.open(luqum.__path__[0], os.O_RDONLY)
+        _stack.callback(os.close, _folder)
         fcntl.flock(_folder, fcntl.LOCK_EX)
-    with redirect_stderr(StringIO()):
-        from luqum.thread import parse as parse_lucene
-finally:
-    os.close(_folder)
+    from luqum.thread import parse as parse_lucene
 
 __all__ = ["parse_lucene"]
