@@ -9,7 +9,6 @@ import xml.etree.ElementTree as ElementTree
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import closing
-from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +20,7 @@ from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.query.nodes import Everything
 from tests.support import forked
+from tests.support.demo_client import YESTERDAY_NOON
 from tests.support.virtualenv import VirtualEnv
 
 ROOT = Path(__file__).parent.parent
@@ -59,7 +59,7 @@ class Plain(scrapy.Spider):
 @pytest.fixture(scope="module")
 def outlets() -> Iterator[DemoOutlets]:
     """The demo's outlets."""
-    with DemoOutlets(datetime(2026, 12, 1, 12, tzinfo=UTC)) as outlets:
+    with DemoOutlets(YESTERDAY_NOON) as outlets:
         yield outlets
 
 

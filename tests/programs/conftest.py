@@ -2,7 +2,6 @@
 
 import os
 import shutil
-from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -11,6 +10,7 @@ from aggregator.demo import PEOPLE
 from aggregator.demo.outlets import DemoOutlets
 from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
 from tests.support import forked
+from tests.support.demo_client import YESTERDAY_NOON
 from tests.support.ports import find_free_ports
 
 DATA_SETTINGS = {"INDEX": "embedded:var/index", "ARCHIVE_DIR": "var/archive", "DIGEST_DIR": "var/digests"}
@@ -20,7 +20,7 @@ DATA_SETTINGS = {"INDEX": "embedded:var/index", "ARCHIVE_DIR": "var/archive", "D
 def crawled_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder with the index and the archive from a crawl of the demo's outlets."""
     folder, port = tmp_path_factory.mktemp("demo"), find_free_ports(4)
-    with DemoOutlets(datetime(2026, 12, 1, 12, tzinfo=UTC), port) as outlets:
+    with DemoOutlets(YESTERDAY_NOON, port) as outlets:
         settings = DATA_SETTINGS | {
             "SPIDER_MODULES": "aggregator.demo.spiders",
             "ALLOWED_PRIVATE_HOSTS": ",".join(outlets.addresses.values()),

@@ -8,6 +8,7 @@ import sys
 from collections.abc import Callable, Coroutine
 from contextlib import closing
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +22,7 @@ from aggregator.errors import BadInput
 from aggregator.index import open_index
 from aggregator.programs.assistants import QUOTED, create_mcp_server
 from aggregator.query.nodes import Exact
+from tests.support.demo_client import YESTERDAY_NOON
 
 
 def run_with_client(check: Callable[[Any], Coroutine[Any, Any, None]]) -> None:
@@ -50,7 +52,8 @@ def test_an_assistant_searches_and_follows_an_event_to_its_sources(demo: Path) -
         assert all(source["part"] and source["quoted"]["url"] for event in events for source in event["sources"])
         person = (await client.call_tool("celebrity", {"name": "Odessa Quill"})).structured_content
         assert person["occupations"] == ["actress"]
-        digest = (await client.call_tool("digest", {"day": "2026-11-30"})).structured_content
+        day = YESTERDAY_NOON.date() - timedelta(days=1)
+        digest = (await client.call_tool("digest", {"day": day.isoformat()})).structured_content
         assert "Juniper Hale" in digest["quoted"]
 
     run_with_client(check)

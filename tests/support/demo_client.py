@@ -1,7 +1,7 @@
 """An HTTP client for the demo's outlets, and the fixed time at which the tests run them."""
 
 import http.client
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 from lxml import html
 
@@ -11,6 +11,8 @@ from aggregator.demo.outlets import DemoOutlets
 from tests.support.waiting import WAIT_LIMIT_S
 
 NOW = datetime(2026, 11, 23, 7, 0, 30, tzinfo=UTC)
+# For a crawl on the real clock, which would skip stories of a fixed date once they are a month old.
+YESTERDAY_NOON = datetime.now(UTC).replace(hour=12, minute=0, second=0, microsecond=0) - timedelta(days=1)
 STORY_PATHS = {
     "glimmer": glimmer.story_path,
     "dispatch": dispatch.story_path,
