@@ -32,7 +32,7 @@ from aggregator.clusters.duplicates import text_keys
 from aggregator.index import open_index
 from aggregator.model import Profile, Story
 from benchmarks.corpus import mark_as_threaded
-from benchmarks.results import Results
+from benchmarks.results import Results, median_unit_s
 from tests.elasticsearch_server.session import server
 from tests.support.backends import temporary_server_index
 
@@ -225,9 +225,10 @@ def _report_costs(
 ) -> float:
     """Print the figures of a run and return the median. *results* keeps the maximum over all runs."""
     (process_ms, dedupe_mb), p95_ms = writer.submit(_call_writer, "totals").result(), quantiles(costs, n=20)[-1]
-    figures = {"ms": median(costs), "p95_ms": p95_ms, "desk_mb": dedupe_mb}
+    unit_ms = 1000 * median_unit_s()
+    figures = {"units": median(costs) / unit_ms, "p95_units": p95_ms / unit_ms, "desk_mb": dedupe_mb}
     results.record(
-        f"{name}, {label}: {median(costs):.2f} ms per story, p95 {p95_ms:.2f}; "
+        f"{name}, {label}: {median(costs):.2f} ms per story, p95 {p95_ms:.2f}; a unit is {unit_ms:.1f} ms; "
         f"whole process {process_ms:.2f} ms; deduplication {dedupe_mb} MB",
         **{f"{name}_{key}": max(value, results.figures.get(f"{name}_{key}", 0)) for key, value in figures.items()},
     )

@@ -25,8 +25,8 @@ class Results:
         print(text, flush=True)
 
     def record_cpu_time(self, **seconds: float) -> None:
-        """Record CPU times as `NAME_units`. A unit is the time this machine needs to count to a million."""
-        unit = median(measure_unit_s() for _ in range(9))
+        """Record CPU times as `NAME_units`."""
+        unit = median_unit_s()
         self.figures |= {f"{name}_units": value / unit for name, value in seconds.items()}
 
     def missed_floors(self, section: str) -> list[str]:
@@ -56,6 +56,11 @@ class Results:
             print("Missed floors:", *failures, sep="\n")
         print(f"{summary}: {measured - len(failures)} met, {len(failures)} missed.")
         sys.exit(bool(failures))
+
+
+def median_unit_s() -> float:
+    """Return the CPU time that this machine needs to count to a million."""
+    return median(measure_unit_s() for _ in range(9))
 
 
 def _read_floors(section: str) -> dict[str, float]:

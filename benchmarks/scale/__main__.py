@@ -25,7 +25,7 @@ from elasticsearch import Elasticsearch
 from aggregator.index import Index, open_index
 from aggregator.search.common_words import update_common_words
 from benchmarks.corpus import fill, time_of
-from benchmarks.results import Results
+from benchmarks.results import Results, median_unit_s
 from benchmarks.scale.crawls import time_crawls
 from benchmarks.scale.workloads import (
     BATCH_SIZE,
@@ -41,7 +41,6 @@ from benchmarks.scale.workloads import (
 from benchmarks.search_speed import BACKENDS, p95
 from tests.elasticsearch_server.session import server
 from tests.support.backends import temporary_server_index
-from tests.support.effort import measure_unit_s
 
 SIZES = (100_000, 1_000_000)
 PARTS = ("read", "backup", "write", "crawl")  # the last two change the index
@@ -158,7 +157,7 @@ def measure(results: Results, backend: str, addresses: Mapping[int, str], parts:
     for part, run in zip(PARTS, runs, strict=True):
         if part in parts:
             run()
-    print(f"  this machine counts to a million in {1000 * median(measure_unit_s() for _ in range(9)):.0f} ms")
+    print(f"  this machine counts to a million in {1000 * median_unit_s():.0f} ms")
 
 
 def main() -> None:
