@@ -32,3 +32,14 @@ def test_building_the_parser_writes_no_file_and_prints_nothing(tmp_path: Path) -
     assert result.stdout == "ferry AND boat\n"
     assert result.stderr == ""
     assert list(tmp_path.iterdir()) == [archive]
+
+
+def test_no_other_process_can_build_the_parser_at_the_same_time(tmp_path: Path) -> None:
+    package = tmp_path / "libraries" / "luqum"
+    package.mkdir(parents=True)
+    (package / "__init__.py").touch()
+    (package / "thread.py").write_text(
+        "import fcntl, os\nfcntl.flock(os.open(os.path.dirname(__file__), os.O_RDONLY), fcntl.LOCK_EX | fcntl.LOCK_NB)"
+    )
+    result = parse_in_a_new_process(package.parent, "from aggregator.query.lucene import parse_lucene")
+    assert "BlockingIOError" in result.stderr
