@@ -9,14 +9,17 @@ import subprocess
 import sys
 import time
 
-COMMANDS = (
+QUICK = (
     "attribution", "by_celebrity", "claims", "clusters", "digests", "duplicates", "extraction", "follow_ups",
-    "headlines", "known_items", "people", "recent", "rechecks", "schedule", "search", "searches", "story_urls",
-    "threads", "whole_texts", "archives", "copying", "growth --sizes 2000 20000", "crawl --repeats 1",
+    "headlines", "known_items", "people", "recent", "rechecks", "search", "searches", "story_urls", "threads",
+    "whole_texts", "archives",
 )  # fmt: skip
-SLOW = "alerts commands daemon day editorial failover faults memory packing report scale urgent_alerts web year"
+SLOW = (
+    "alerts", "commands", "copying", "crawl", "daemon", "day", "editorial", "failover", "faults", "growth", "memory",
+    "packing", "report", "scale", "schedule", "urgent_alerts", "web", "year",
+)  # fmt: skip
 SKIPPED = {
-    **dict.fromkeys(SLOW.split(), "not within the 30 minutes; run it by name"),
+    **dict.fromkeys(SLOW, "not within the 30 minutes; run it by name"),
     "held_out": "installs packages",
     "search_release": "needs another checkout",
 }
@@ -36,10 +39,10 @@ def judge(status: int, output: str) -> tuple[str, str]:
     return "failed", last_line
 
 
-def run(command: str) -> tuple[str, str]:
+def run(name: str) -> tuple[str, str]:
     """Run a benchmark, print its output, and judge it."""
-    print(f"\npython -m benchmarks.{command}", flush=True)
-    arguments, start_s = [sys.executable, "-m", *f"benchmarks.{command}".split()], time.monotonic()
+    print(f"\npython -m benchmarks.{name}", flush=True)
+    arguments, start_s = [sys.executable, "-m", f"benchmarks.{name}"], time.monotonic()
     process = subprocess.run(arguments, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     print(f"{process.stdout}It took {time.monotonic() - start_s:.0f} s.", flush=True)
     return judge(process.returncode, process.stdout)
@@ -49,8 +52,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help="only these benchmarks")
     names = parser.parse_args().names
-    commands = {command.split()[0]: command for command in COMMANDS}
-    rows = {name: run(commands.get(name, name)) for name in names or commands}
+    rows = {name: run(name) for name in names or QUICK}
     if not names:
         rows |= {name: ("skipped", reason) for name, reason in SKIPPED.items()}
     print()

@@ -27,7 +27,7 @@ def test_help_needs_no_data(name, monkeypatch, tmp_path, capsys):
 
 
 def test_every_benchmark_with_floors_is_run_or_skipped():
-    listed = {command.split()[0] for command in suite.COMMANDS} | set(suite.SKIPPED)
+    listed = {*suite.QUICK, *suite.SKIPPED}
     assert {name for name, text in SOURCES.items() if "check_floors(" in text} <= listed <= set(SOURCES)
 
 
