@@ -176,7 +176,7 @@ def test_the_front_page_has_a_teaser_for_yesterdays_digest(index: Index) -> None
     index.refresh()
     client = make_client(make_app(index))
     (teaser,) = get_page(client, "/").xpath("//section[@aria-labelledby='yesterday']")
-    assert get_text(teaser) == "Yesterday in three minutes A <race>"
+    assert get_text(teaser) == "Yesterday’s digest A <race>"
     assert list_headlines(get_page(client, teaser.cssselect("a")[0].get("href")))[0] == "A <race>"
 
 
