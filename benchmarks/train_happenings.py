@@ -8,6 +8,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from importlib.util import find_spec
 
 from aggregator.happenings.classifier import CLASSIFIED_KINDS, WEIGHTS_FILE, HappeningClassifier
 from aggregator.happenings.detect import detect_happenings
@@ -163,6 +164,8 @@ def main() -> None:
     parser.add_argument("--check", action="store_true", help="don't write the file; fail if it would change")
     parser.add_argument("--errors", action="store_true", help="print the wrong answers of the grave kinds")
     options = parser.parse_args()
+    if find_spec("sklearn") is None:
+        raise SystemExit("Training needs scikit-learn. Install it with: pip install -e '.[training]'")
     units = read_units()
     vocabulary = build_vocabulary([*units, *invent_units()])
     proposals, invented = list(propose(units, vocabulary)), list(propose(list(invent_units()), vocabulary))
