@@ -6,6 +6,7 @@ It is kept in the key-value store, so any process can continue the work of one t
 from dataclasses import dataclass
 from datetime import datetime
 
+from aggregator.index.base import Index
 from aggregator.model import from_dict, to_dict
 from aggregator.query.nodes import Exact, Node, Phrase, any_of
 from aggregator.query.visibility import ALL_STORED, including_hidden
@@ -53,14 +54,23 @@ def add_task(store: KeyValueStore, key: str, task: RetagTask) -> None:
     update_entry(store, KIND, key, lambda _: to_dict(task))
 
 
-def has_version_changed(store: KeyValueStore) -> bool:
+def has_version_changed(store: Index) -> bool:
     """Whether another version of the program, with other rules and people, may have tagged the stored stories."""
     entry = store.get_entry(*VERSION_ENTRY)
-    return (entry.value["version"] if entry else FIRST_RECORDED_VERSION) != __version__
+    if entry:
+        return bool(entry.value["version"] != __version__)
+    return __version__ != FIRST_RECORDED_VERSION and bool(store.sites())
 
 
-def queue_version_change(store: KeyValueStore) -> None:
+def record_version_if_new(index: Index) -> None:
+    """Note that this version tags the first stories of an index, so that they are not taken for older ones."""
+    if index.get_entry(*VERSION_ENTRY) is None and not index.sites():
+        index.put_entry(*VERSION_ENTRY, {"version": __version__}, None)
+
+
+def queue_version_change(store: Index) -> None:
     """Queue all stories, once for each change of the version."""
+    record_version_if_new(store)
     if has_version_changed(store):
         add_task(store, UPGRADE, RetagTask())
         update_entry(store, *VERSION_ENTRY, lambda _: {"version": __version__})

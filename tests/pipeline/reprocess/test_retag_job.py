@@ -94,6 +94,7 @@ def upgraded_index(request: pytest.FixtureRequest, tmp_path: Path, config: Confi
 @pytest.fixture
 def index(tmp_path: Path) -> Iterator[Index]:
     with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
+        retag_queue.record_version_if_new(index)
         index.put([WRONGLY_TAGGED, UNTAGGED, BAKER])
         index.refresh()
         yield index

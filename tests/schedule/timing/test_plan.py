@@ -6,6 +6,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.index import Index
+from aggregator.index.retag_queue import record_version_if_new
 from aggregator.model import Story
 from aggregator.query.nodes import Everything
 from aggregator.schedule import queue
@@ -137,6 +138,7 @@ def make_breaking_story(site: str) -> Story:
 
 
 def test_sites_of_a_hot_cluster_go_first_if_that_is_allowed(config: Config, index: Index, clock: FakeClock) -> None:
+    record_version_if_new(index)
     index.put([make_breaking_story(site) for site in ("bay", "cove", "dune")])
     index.refresh()
     founder, *others = [story.id for story in index.scan(Everything())]
