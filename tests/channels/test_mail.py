@@ -35,6 +35,15 @@ def test_a_mail_arrives_unchanged_over_tls(mailbox: Mailbox) -> None:
     assert _decode_part(html) == MESSAGE.html
 
 
+def test_a_line_that_begins_with_from_or_a_full_stop_arrives_as_it_is(mailbox: Mailbox) -> None:
+    text = "From today, she bakes.\n.5 loaves are left.\nFrom tomorrow, he does.\n"
+    server = MailServer.from_config(make_mail_config(mailbox))
+    with server.batch:
+        for recipient in ("ada@example.org", "bo@example.org"):
+            server.send(replace(MESSAGE, text=text, html=text), recipient)
+    assert [_decode_part(part) for mail in mailbox.mails for part in mail.iter_parts()] == [text] * 4
+
+
 def _decode_part(part: Any) -> str:
     text: str = part.get_content()
     return text.replace("\r\n", "\n")
