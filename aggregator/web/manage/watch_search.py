@@ -23,7 +23,7 @@ _OCCUPATION = re.compile(r" \([^()]*\)$")
 def join_query(gazetteer: Gazetteer, people: str, search: str, with_mentions: bool) -> str:
     """A query for the stories about any of the people that also match the search. Raises BadInput."""
     field = "celebrity" if with_mentions else "about"
-    values = dict.fromkeys(_to_value(gazetteer, name) for name in _split_names(gazetteer, people))
+    values = dict.fromkeys(_to_value(gazetteer, name) for name in split_names(gazetteer, people))
     terms = " OR ".join(f"{field}:{value}" for value in values)
     return f"({terms}) ({search})" if terms and search else terms or search
 
@@ -46,14 +46,14 @@ def split_query(gazetteer: Gazetteer, query: str) -> tuple[str, str, bool]:
         else:
             return unsplit
     people = ", ".join(names)
-    if list(_split_names(gazetteer, people)) != names:
+    if list(split_names(gazetteer, people)) != names:
         return unsplit
     return people, match["search"], fields == {"celebrity"}
 
 
 def is_list_of_names(gazetteer: Gazetteer, text: str) -> bool:
     """Whether a text is nothing but several known names with commas."""
-    names = list(_split_names(gazetteer, text))
+    names = list(split_names(gazetteer, text))
     return "," in text and len(names) > 1 and all(_find_people(gazetteer, name) for name in names)
 
 
@@ -62,8 +62,8 @@ def _is_balanced(search: str) -> bool:
     return min(accumulate({"(": 1, ")": -1}.get(char, 0) for char in search), default=0) >= 0
 
 
-def _split_names(gazetteer: Gazetteer, text: str) -> Iterator[str]:
-    """A known name may itself contain a comma or "and"."""
+def split_names(gazetteer: Gazetteer, text: str) -> Iterator[str]:
+    """Yield the names in a list. A known name may itself contain a comma or "and"."""
     parts = [part.strip() for part in re.split(r"[,;\n]", text) if part.strip()]
     while parts:
         name = parts.pop(0)

@@ -22,7 +22,7 @@ def test_a_list_of_names_in_the_search_means_any_of_them(user: FormUser) -> None
     user.sign_in()
     page = user.press(user.open("/watches/new"), "Save", query=TWO_NAMES, feed="on")
     assert "stories about Odalys Merrowick or Tavian Brightwater" in get_notices(page)
-    assert get_only_watch(user.index).title == TWO_NAMES
+    assert get_only_watch(user.index).title == "Odalys Merrowick +1"
 
 
 def test_a_stored_query_keeps_its_meaning_and_saving_warns_about_it(user: FormUser) -> None:
