@@ -20,11 +20,13 @@ SPIKE_TEXT = "A sudden spike in coverage. This is its main event:"
 TEST_TEXT = "This is a test message. Alerts from this watch will arrive here."
 
 
-def render_bulletin(bulletin: Bulletin, web: str = "", zone: str = "UTC", query: str = "", name: str = "") -> Message:
+def render_bulletin(
+    bulletin: Bulletin, web: str = "", zone: str = "UTC", query: str = "", name: str = "", *, brand: str = ""
+) -> Message:
     """The same bulletin always gives the same message.
 
     web: the base URL of our web pages, or empty. query: what the watch looks for, which the footer shows.
-    name: the watch's title, if it has one.
+    name: the watch's title, if it has one. brand: the title of our web pages, for the head of the mail.
     """
     web = web.rstrip("/")
     name = name or bulletin.watch
@@ -38,6 +40,7 @@ def render_bulletin(bulletin: Bulletin, web: str = "", zone: str = "UTC", query:
         "spike": SPIKE_TEXT,
         "query": query,
         "name": name,
+        "brand": brand,
     }
     data = {
         "type": "test" if bulletin.is_test else "alerts",

@@ -46,6 +46,12 @@ def test_the_subject_summarises_the_alerts_on_one_line(alerts: tuple[Alert, ...]
     assert subject(replace(BULLETIN, alerts=alerts)) == expected
 
 
+def test_a_mail_has_our_name_and_each_heading_has_a_line_height_of_its_own() -> None:
+    page = render_bulletin(BULLETIN, brand="Harbour news").html
+    assert xpath(page, "string(//header/p)") == "Harbour news"
+    assert ["line-height" in style for style in xpath(page, "(//h1 | //h2)/@style")] == [True] * 3
+
+
 def test_a_test_message_is_marked_in_every_format() -> None:
     message = render_bulletin(Bulletin("harbour", 0, NOON, (), is_test=True))
     assert message.subject.startswith("[test] ")
