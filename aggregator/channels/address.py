@@ -38,6 +38,10 @@ class Channel:
         """The display name for web pages, where a mail address needs no prefix."""
         return self.where if self.kind == "mail" else self.display_name
 
+    def is_same_mailbox(self, other: "Channel") -> bool:
+        """Whether both are one mail address, in upper or lower case."""
+        return self.kind == other.kind == "mail" and self.where.lower() == other.where.lower()
+
 
 def parse_channel(text: str) -> Channel:
     """A mail address or an absolute folder needs no prefix. Raises BadInput."""

@@ -10,7 +10,7 @@ from aggregator.digest import Edition
 from aggregator.digest.edits import MAX_KEPT_EVENTS, DigestEdits, current_events, load_edits, update_edits
 from aggregator.errors import BadInput
 from aggregator.query.nodes import Between, Everything, Exact, all_of, any_of
-from aggregator.watch.digests import DigestOutcome, DigestService, digest_channels
+from aggregator.watch.digests import DigestOutcome, DigestService
 
 ONE_DAY = timedelta(days=1)
 CLIP_DAYS = 7  # an event that was clipped before signing in must have a story from this many days
@@ -58,7 +58,7 @@ def unused_clips(digests: DigestService, clips: Iterable[str]) -> list[str]:
 
 
 def send_draft(digests: DigestService, day: date) -> list[DigestOutcome]:
-    """Send a digest to DIGEST_TO now, even if its day isn't over. Later stories go into the next one.
+    """Send a digest to its recipients now, even if its day isn't over. Later stories go into the next one.
 
     Raises BadInput, BadSetting.
     """
@@ -66,7 +66,7 @@ def send_draft(digests: DigestService, day: date) -> list[DigestOutcome]:
         raise BadInput(f"{day} has not begun; its digest can be sent from that day on")
     if digests.is_open(day):
         update_edits(digests.index, day, lambda edits: edits)  # so that a stored digest is composed again
-    return list(digests.send(day, None, digest_channels(digests.config), early=True))
+    return list(digests.send(day, None, digests.recipients(day), early=True))
 
 
 def send_test_digest(digests: DigestService, edition: Edition, channel: Channel) -> None:
