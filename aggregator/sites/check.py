@@ -12,7 +12,7 @@ from aggregator.config import Config
 from aggregator.drops import Consent, Drop, EmptyPage, LoginWall, NoText
 from aggregator.errors import BLOCKED_STATUSES, NOT_REQUESTED, AggregatorError
 from aggregator.fetch.content_signals import TDM_FILE, file_reserves_mining
-from aggregator.fetch.failures import CrawlerBlocked, RobotsForbidden
+from aggregator.fetch.failures import CrawlerBlocked, RobotsForbidden, TooLarge
 from aggregator.fetch.reasons import failure_reason
 from aggregator.model import HEADLINE, Page, Story
 from aggregator.operations.crawl_counts import CrawlCounts
@@ -22,9 +22,10 @@ from aggregator.pipeline.script_pages import needs_javascript
 from aggregator.reading.headline import needs_headline_story
 from aggregator.sites.sources import extract_links
 from aggregator.spiders.base import NewsSpider
+from aggregator.spiders.discovery import sitemaps
 from aggregator.spiders.discovery.article import page_from_feed
+from aggregator.spiders.discovery.limits import OnLimit, describe_size_limit
 from aggregator.spiders.discovery.links import Link
-from aggregator.spiders.discovery.sitemaps import reading_order
 from aggregator.spiders.support.visit import FetchPage, PageChallenged, PageUnavailable, run_visits
 from aggregator.text.counts import pluralize
 from aggregator.text.urls import strip_trackers
@@ -59,6 +60,7 @@ class SiteCheck:
 
     reserves_mining: whether the tdmrep.json of the story's host reserves text and data mining; None if not known.
     counts: the sources and the pages that were tried, counted as in a crawl.
+    limits: a line for each limit that has cut a source.
     """
 
     site: str
@@ -66,6 +68,7 @@ class SiteCheck:
     story: Story | None = None
     reserves_mining: bool | None = None
     counts: CrawlCounts = field(default_factory=CrawlCounts)
+    limits: list[str] = field(default_factory=list)
 
     @property
     def state(self) -> SiteState:
@@ -136,12 +139,15 @@ class SiteChecker:
 
     async def _check_source(self, fetch: FetchPage, kind: str, url: str) -> Finding:
         label, counts = f"{kind} {url}", self.result.counts
+        limits: list[str] = []
         try:
-            links = await self._fetch_links(fetch, kind, url)
+            links = await self._fetch_links(fetch, kind, url, limits.append)
         except AggregatorError as error:
             if kind == "feed" and str(error) == RobotsForbidden.reason:
                 self._forbidden_feeds.append(url)
             counts.discovery_failed[str(error) if isinstance(error, PageUnavailable) else "unreadable"] += 1
+            if str(error) == TooLarge.reason:
+                return Finding(label, problem=describe_size_limit(self.config.download_maxsize))
             return Finding(label, problem=explain_error(error))
         if kind == "feed":
             links = tuple(self.site.resolve_feed_links(links))
@@ -150,26 +156,28 @@ class SiteChecker:
         counts.sources += 1
         counts.rejected += rejected
         if not story_links:
-            return Finding(label, problem=self._explain_no_stories(links))
+            return Finding(label, problem="; ".join((self._explain_no_stories(links), *limits)))
         self._story_links += story_links
         detail = pluralize(len(story_links), "link")
         if newest := max((link.published for link in story_links if link.published), default=None):
             detail += f", newest {newest:%Y-%m-%d %H:%M} UTC"
         if rejected:
             detail += f"; the spec rejects {rejected} more"
-        return Finding(label, detail)
+        self.result.limits += (f"{label}: {limit}" for limit in limits)
+        return Finding(label, "; ".join((detail, *limits)))
 
-    async def _fetch_links(self, fetch: FetchPage, kind: str, url: str) -> tuple[Link, ...]:
+    async def _fetch_links(self, fetch: FetchPage, kind: str, url: str, on_limit: OnLimit) -> tuple[Link, ...]:
         """The links in a source. For a sitemap index, those in its newest sitemap."""
         page = await fetch(url)
         content_type = page.headers.get("content-type", "")
-        links = extract_links(kind, page.body, page.url, self.config.download_maxsize, content_type)
+        max_bytes = max(self.config.download_maxsize, sitemaps.MAX_BYTES)
+        links = extract_links(kind, page.body, page.url, max_bytes, content_type, on_limit=on_limit)
         is_sitemap_index = kind == "sitemap" and links and all(".xml" in link.url for link in links)
         if not is_sitemap_index:
             return links
-        groups = reading_order(links)
+        groups = sitemaps.reading_order(links)
         page = await fetch(groups[0][0].url if groups else links[0].url)
-        return extract_links(kind, page.body, page.url, self.config.download_maxsize, content_type)
+        return extract_links(kind, page.body, page.url, max_bytes, content_type, on_limit=on_limit)
 
     def _explain_no_stories(self, links: Sequence[Link]) -> str:
         if not links:

@@ -3,20 +3,24 @@
 from aggregator.errors import AggregatorError
 from aggregator.spiders.discovery import feeds, listings, sitemaps
 from aggregator.spiders.discovery.candidates import is_story_of
+from aggregator.spiders.discovery.limits import OnLimit, ignore_limit
 from aggregator.spiders.discovery.links import Link
 
 
-def extract_links(kind: str, body: bytes, url: str, max_bytes: int, content_type: str = "") -> tuple[Link, ...]:
+def extract_links(
+    kind: str, body: bytes, url: str, max_bytes: int, content_type: str = "", *, on_limit: OnLimit = ignore_limit
+) -> tuple[Link, ...]:
     """The links in a "feed", "sitemap" or "listing". For a sitemap index, these are links to sitemaps.
 
     max_bytes: the limit for a decompressed sitemap. Raises UnreadableSource, TooLarge or BadEncoding.
     """
     if kind == "feed":
-        return feeds.parse_feed(body, url, content_type)
+        return feeds.parse_feed(body, url, content_type, on_limit=on_limit)
     if kind == "sitemap":
-        sitemap = sitemaps.parse_sitemap(body, url, max_bytes)
+        sitemap = sitemaps.parse_sitemap(body, url, max_bytes, on_limit=on_limit)
         return sitemap.links or sitemap.children
-    return tuple(link for link in listings.parse_listing(body, url, content_type).links if is_story_of(link, url))
+    listing = listings.parse_listing(body, url, content_type, on_limit=on_limit)
+    return tuple(link for link in listing.links if is_story_of(link, url))
 
 
 def is_feed(body: bytes, url: str, content_type: str = "") -> bool:

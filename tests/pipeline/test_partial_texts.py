@@ -80,3 +80,23 @@ def test_a_feeds_summary_has_no_caption_and_no_link_to_read_on(description, summ
         f'<rss version="2.0" xmlns:media="http://search.yahoo.com/mrss/"><channel><item>{entry}</item></channel></rss>'
     )
     assert parse_feed(feed.encode(), "https://news.example/feed")[0].headline.summary.strip() == summary
+
+
+@pytest.mark.parametrize("end", ["", "</article><footer>News</footer>", "</article><script></script>"])
+def test_a_paragraph_that_is_removed_after_a_list_on_an_unclosed_page_is_an_edit(end):
+    kept = f"{TEXT}<ul><li>Leeds on 3 March at the old corn exchange</li><li>Hull on 5 March in the town hall</li></ul>"
+    claim = "<p>A neighbour claimed that the singer had never paid for the ferry, and that the harbour knew.</p>"
+    story = merge_story(merge_story(None, read(kept + claim, end)), read(kept, end, hour=1))
+    assert [edit.kind for edit in story.edits] == ["silent"]
+
+
+@pytest.mark.parametrize("end", ["</article><footer>News</footer>", "</article></main><p>News"])
+def test_a_page_whose_content_has_ended_did_not_break_off(end):
+    shortened = TEXT.replace(", because the walls are made of thin steel.", "")
+    story = merge_story(merge_story(None, read(TEXT)), read(shortened, end, hour=1))
+    assert story.body.endswith("only by day")
+
+
+def test_a_page_of_a_site_that_never_closes_them_can_still_break_off():
+    story = merge_story(merge_story(None, read(TEXT, end="")), read(TEXT[:-70], end="", hour=1))
+    assert story.edits == ()

@@ -13,11 +13,12 @@ from aggregator.text.printable import sanitize
 
 
 def print_check_line(result: SiteCheck) -> None:
-    """What the site gives, and why it fails the check if it gives stories all the same."""
+    """What the site gives, and why it fails the check if it gives stories all the same. Limits follow."""
     line = f"{result.site}: {format_state(result.state)}"
     if result.story and result.problems:
         line += f", but {result.problems[0].field}: {result.problems[0].problem}"
-    print_lines([sanitize(line)])
+    limits = [f"  {sanitize(limit)}" for limit in result.limits]
+    print_lines([sanitize(line), *limits])
 
 
 def print_check_summary(results: Sequence[SiteCheck], *, has_details: bool) -> None:

@@ -9,7 +9,9 @@ from w3lib.url import add_or_replace_parameter, url_query_parameter
 
 from aggregator.model import Headline
 from aggregator.reading import jsonld
+from aggregator.spiders.discovery.limits import OnLimit, ignore_limit
 from aggregator.spiders.discovery.links import Link, UnreadableSource, absolute_url
+from aggregator.spiders.discovery.raw_entries import entry_checksum
 from aggregator.spiders.discovery.timestamps import parse_timestamp
 
 API_RELATION = "https://api.w.org/"
@@ -27,18 +29,21 @@ def find_posts_url(page: Any, url: str) -> str | None:
     return absolute_url(f"{root.rstrip('/')}/{POSTS_ROUTE}", url) if root else None
 
 
-def parse_posts(text: str, url: str) -> Iterator[Link]:
+def parse_posts(text: str, url: str, on_limit: OnLimit = ignore_limit) -> Iterator[Link]:
     """The stories in the API's list of posts. Raises UnreadableSource."""
     try:
         posts = json.loads(text)
     except (ValueError, RecursionError) as error:
         raise UnreadableSource(f"{url!r} is not a list of WordPress posts ({type(error).__name__})") from error
+    if len(posts) > MAX_POSTS:
+        on_limit(f"only the first {MAX_POSTS} of its {len(posts):,} posts are read, which is the limit for WordPress")
     for post in posts[:MAX_POSTS]:
         if isinstance(post, dict) and (story_url := absolute_url(str(post.get("link") or ""), url)):
             title = jsonld.plain_text(_rendered(post, "title"))
             published = parse_timestamp(str(post.get("date_gmt") or post.get("date") or ""))
             image = str(post.get("jetpack_featured_media_url") or "")
-            headline = Headline(title, _rendered(post, "excerpt"), published, image=image)
+            checksum = entry_checksum(json.dumps(post))
+            headline = Headline(title, _rendered(post, "excerpt"), published, image=image, checksum=checksum)
             yield Link(story_url, published, title, headline, _rendered(post, "content"))
 
 

@@ -133,11 +133,12 @@ def test_a_large_json_feed_is_parsed_in_full() -> None:
     assert len(parse_feed(b"\xef\xbb\xbf" + json.dumps({"items": items}).encode(), URL)) == 60
 
 
-def test_only_the_beginning_of_a_very_large_xml_feed_is_parsed() -> None:
+def test_only_the_texts_at_both_ends_of_a_very_large_undated_feed_are_parsed() -> None:
     entries = "".join(f"<item><link>/a{n}</link><description>{'x' * 30_000}</description></item>" for n in range(60))
     feed = f'<rss version="2.0"><channel>{entries}</channel></rss>'.encode()
     assert len(feed) > MAX_XML_CHARS
-    assert 20 < len(parse_feed(feed, URL)) < 60
+    summaries = [link.headline.summary for link in parse_feed(feed, URL)]
+    assert list(map(bool, summaries)) == [True] * 17 + [False] * 26 + [True] * 17
 
 
 def test_a_link_carries_all_the_metadata_of_its_item() -> None:

@@ -85,11 +85,12 @@ def test_only_the_newest_links_of_a_very_long_sitemap_are_returned() -> None:
     assert min(link.published for link in links if link.published) >= datetime(2026, 11, 19, tzinfo=UTC)
 
 
-def test_entries_beyond_the_protocol_limit_are_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_middle_of_an_undated_sitemap_beyond_the_protocol_limit_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sitemaps, "MAX_PAGES", 500)
-    entries = "<url><loc>/a</loc></url>" * 501 + "<url><loc>/last</loc></url>"
+    entries = "<url><loc>/a</loc></url>" * 300
+    entries = f"{entries}<url><loc>/middle</loc></url>{entries}<url><loc>/last</loc></url>"
     links = parse_sitemap(f"<urlset {NAMESPACE}>{entries}</urlset>".encode(), URL, 8 * LIMIT).links
-    assert [link.url for link in links] == ["https://www.example.com/a"]
+    assert [link.url for link in links] == ["https://www.example.com/a", "https://www.example.com/last"]
 
 
 def test_entities_are_not_expanded() -> None:

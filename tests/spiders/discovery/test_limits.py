@@ -1,0 +1,110 @@
+"""A source that is too large keeps its newest stories, and the limit is named."""
+
+import json
+from datetime import UTC, datetime, timedelta
+from email.utils import format_datetime
+from functools import partial
+
+import pytest
+
+from aggregator.spiders.discovery import feeds, listings, sitemaps
+from aggregator.spiders.discovery.raw_entries import split_feed
+
+URL = "https://news.example/source"
+NAMESPACE = 'xmlns:content="http://purl.org/rss/1.0/modules/content/"'
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
+
+
+def make_rss(ages, text=""):
+    items = (
+        f"<item><title>A</title><link>/story/{age}</link>"
+        f"<pubDate>{format_datetime(NOW - timedelta(days=age))}</pubDate>"
+        f"<description>Short.</description><content:encoded><![CDATA[{text}]]></content:encoded></item>"
+        for age in ages
+    )
+    return f'<rss version="2.0" {NAMESPACE}><channel>{"".join(items)}</channel></rss>'
+
+
+def make_json_feed(ages):
+    items = [{"url": f"/story/{age}", "date_published": (NOW - timedelta(days=age)).isoformat()} for age in ages]
+    return json.dumps({"items": items})
+
+
+def make_sitemap(ages):
+    urls = (
+        f"<url><loc>/story/{age}</loc><lastmod>{(NOW - timedelta(days=age)).date()}</lastmod></url>" for age in ages
+    )
+    return f"<urlset>{''.join(urls)}</urlset>"
+
+
+def parse(parser, document):
+    messages = []
+    return parser(document.encode(), URL, on_limit=messages.append), messages
+
+
+def list_ages(links):
+    return [int(link.url.rpartition("/")[2]) for link in links]
+
+
+parse_sitemap = partial(sitemaps.parse_sitemap, limit=1 << 20)
+
+
+@pytest.mark.parametrize("step", [1, -1])
+@pytest.mark.parametrize("make_feed", [make_rss, make_json_feed])
+def test_a_feed_with_too_many_entries_keeps_its_newest(monkeypatch, make_feed, step):
+    monkeypatch.setattr(feeds, "MAX_ENTRIES", 10)
+    links, messages = parse(feeds.parse_feed, make_feed(range(50)[::step]))
+    assert list_ages(links) == list(range(10))
+    assert messages == ["only the newest 10 of its 50 entries are read, which is the limit for a feed"]
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_a_feed_that_is_too_long_loses_only_the_full_texts_of_its_oldest_entries(step):
+    links, (message,) = parse(feeds.parse_feed, make_rss(range(100)[::step], "word " * 3200))
+    assert list_ages(links) == list(range(100))
+    assert list_ages(link for link in links if link.text) == list(range(64))
+    assert {link.headline.summary for link in links} == {"Short."}
+    assert "limit of 1,048,576 characters, so 64 entries are read whole, and 36 older ones" in message
+
+
+def test_one_huge_entry_does_not_hide_the_others():
+    feed = make_rss(range(3)).replace("<item>", f"<item><category>{'x' * feeds.MAX_XML_CHARS}</category>", 1)
+    links, messages = parse(feeds.parse_feed, feed)
+    assert (list_ages(links), len(messages)) == ([1, 2], 1)
+
+
+def test_a_sitemap_with_too_many_urls_keeps_its_newest_wherever_they_are(monkeypatch, rng):
+    monkeypatch.setattr(sitemaps, "MAX_PAGES", 20)
+    sitemap, messages = parse(parse_sitemap, make_sitemap(rng.sample(range(100), 100)))
+    assert list_ages(sitemap.links) == list(range(20))
+    assert messages == ["only the newest 20 of its 100 URLs are read, which is the limit for a sitemap"]
+
+
+def test_a_plain_sitemap_with_too_many_urls_keeps_both_ends(monkeypatch):
+    monkeypatch.setattr(sitemaps, "MAX_PAGES", 4)
+    sitemap, messages = parse(parse_sitemap, "\n".join(f"{URL}/{number}" for number in range(10)))
+    assert (list_ages(sitemap.links), len(messages)) == ([0, 1, 8, 9], 1)
+
+
+def test_the_limit_for_the_links_of_a_source_is_named():
+    _, from_sitemap = parse(parse_sitemap, make_sitemap(range(2001)))
+    _, from_listing = parse(listings.parse_listing, "".join(f'<a href="/{number}">x</a>' for number in range(2001)))
+    assert ["2,000" in message for message in from_sitemap + from_listing] == [True, True]
+
+
+def test_a_source_that_just_fits_names_no_limit(monkeypatch):
+    monkeypatch.setattr(feeds, "MAX_ENTRIES", 10)
+    monkeypatch.setattr(sitemaps, "MAX_PAGES", 10)
+    assert parse(feeds.parse_feed, make_rss(range(10)))[1] == parse(parse_sitemap, make_sitemap(range(10)))[1] == []
+
+
+def test_splitting_a_feed_loses_nothing(rng):
+    pieces = ["<item>", "</item>", "<entry ", "</entry>", "<![CDATA[", "]]>", "text", "<rss>"]
+    for _ in range(300):
+        xml = "".join(rng.choices(pieces, k=rng.randrange(12)))
+        feed = split_feed(xml)
+        assert "".join((feed.head, *feed.entries, feed.tail)) == xml
+
+
+def test_an_entry_tag_in_a_text_starts_no_entry():
+    assert len(split_feed(make_rss(range(2), "<item>")).entries) == 2
