@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator
+from functools import partial
 
 from aggregator.query.fields import PERSON_FIELDS, TEXT_FIELDS, Lookup
 
@@ -32,7 +33,12 @@ def _group_tokens(tokens: list[str], lookup: Lookup) -> Iterator[str]:
     while position < len(tokens):
         prefix, words = _words_from(tokens, position)
         field = prefix.strip("+-:").lower()
-        length = _longest_name(words, _recognizer(field, lookup))
+        is_name = _recognizer(field, lookup)
+        length = _longest_name(words, is_name)
+        # In `-model NAME` and `title:model NAME`, the sign or the field is meant for the word.
+        may_have_title = field in PERSON_FIELDS or (not field and (position > 0 or prefix != "-"))
+        if not length and is_name and may_have_title:
+            length = _longest_name(words, partial(_is_titled_name, lookup, is_name))
         if not length:
             yield tokens[position]
             position += 1
@@ -49,6 +55,11 @@ def _longest_name(words: list[str], is_name: Callable[[str], object] | None) -> 
             if is_name(" ".join(words[:length])):
                 return length
     return 0
+
+
+def _is_titled_name(lookup: Lookup, is_name: Callable[[str], object], text: str) -> bool:
+    name = lookup.without_titles(text)
+    return name != text and bool(is_name(name))
 
 
 def _recognizer(field: str, lookup: Lookup) -> Callable[[str], object] | None:

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 from aggregator.index.epoch import to_microseconds
 from aggregator.query.analysis import replace_surrogates
-from aggregator.query.keywords import PLAIN_FIELDS
+from aggregator.query.keywords import FREE_TEXT_FIELDS, PLAIN_FIELDS
 from aggregator.query.local_days import resolve_zone
 from aggregator.query.nodes import (
     And,
@@ -77,7 +77,7 @@ def _keyword_filter(field: ExactField, value: str) -> SqlFilter:
         return SqlFilter(_HAS_PERSON.format(role=" AND json_extract(value, '$.role') = 'about'"), (value,))
     if field in _COLUMN_FIELDS:
         return SqlFilter(f"{field} = ?", (value,))
-    if field in PLAIN_FIELDS:
+    if field in PLAIN_FIELDS and field not in FREE_TEXT_FIELDS:
         return SqlFilter(f"json_extract(story, '$.{field}') = ?", (value,))
     return _ANY_STORY
 
