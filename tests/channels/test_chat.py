@@ -57,7 +57,13 @@ def test_slack_gets_its_own_link_syntax() -> None:
         "<https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce|Odalys buys &lt;a&gt; &amp; [b]>\nQuay @everyone\n\n"
         "A second"
     )
-    assert render_text(f"{DISCORD}/slack") == render_text(SLACK)
+    assert render_text(f"{DISCORD}/slack").replace("\u200b", "") == render_text(SLACK)
+
+
+def test_nobody_is_notified_through_discords_webhook_for_slacks_format() -> None:
+    items = (ChatItem("Odalys tells @everyone", "https://quay.example/@here", "@here"), ChatItem("To @everyone", ""))
+    text = render_text(f"{DISCORD}/slack", replace(MESSAGE, subject="@here: 2 events", headlines=items))
+    assert text.count("@") == text.count("@\u200b") == 4
 
 
 @pytest.mark.parametrize("url", [DISCORD, DISCORD.replace("/api/", "/api/v10/")])
