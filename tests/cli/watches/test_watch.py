@@ -180,6 +180,12 @@ def test_watches_are_imported_from_csv(run: CliRunner, data_dir: Path) -> None:
     assert watch["channels"] == [f"file:{data_dir / 'alerts'}", "feed"]
 
 
+def test_imported_paces_and_channels_may_begin_with_a_capital(run: CliRunner, data_dir: Path) -> None:
+    (data_dir / "searches.csv").write_text("Name,Query,To,Pace\nTours,tour,Feed,Daily\nCourts,sues,feed,HOURLY\n")
+    assert run("watch", "import", str(data_dir / "searches.csv")).returncode == 0
+    assert {watch["pace"] for watch in run("watch", "list", "--format", "jsonl").records} == {"daily", "hourly"}
+
+
 def test_imported_watches_get_short_ascii_names(run: CliRunner, data_dir: Path) -> None:
     rows = ("Name;Suche;An", "Häfen;title:tells;feed", "Гавань;title:boat;feed", f"{'long ' * 20};title:quay;feed")
     (data_dir / "suchen.csv").write_text("\n".join(rows), encoding="utf-8")
