@@ -77,6 +77,7 @@ def _relationship_id(element: etree._Element) -> str:
 def _elements(file: ZipFile, part: str, *names: str) -> Iterator[etree._Element]:
     """Stream the elements with these names, in any namespace."""
     with file.open(part) as source:
-        for _, element in etree.iterparse(source, tag=[f"{{*}}{name}" for name in names], resolve_entities=False):
+        tags = [f"{{*}}{name}" for name in names]
+        for _, element in etree.iterparse(source, tag=tags, resolve_entities=False, huge_tree=True):
             yield element
             element.clear()

@@ -25,7 +25,13 @@ def split_rows(lines: Iterable[str], separator: str) -> Iterator[tuple[int, list
             if length > 1:
                 failures.append(number + length)
             number += 1
-            yield number, _split_invalid_line(ahead.popleft(), separator)
+            is_too_long = sum(map(len, islice(ahead, length))) > csv.field_size_limit()
+            row = _split_invalid_line(ahead.popleft(), separator)
+            if is_too_long and isinstance(row, str):
+                row = (
+                    f"has a quotation mark that is not closed within the limit of {csv.field_size_limit():,} characters"
+                )
+            yield number, row
 
 
 def _read_ahead(source: Iterator[str], ahead: deque[str]) -> bool:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from aggregator.errors import BadInput
+from aggregator.text.jsonlines import read_lines
 
 WINDOWS_1252 = "windows-1252"
 WINDOWS_FALLBACK = "stray-windows-1252"  # an error handler that decodes bytes that are not UTF-8 as Windows-1252
@@ -64,7 +65,7 @@ def detect_encoding(path: Path) -> Encoding:
         if _is_utf8_file(file):
             return Encoding("utf-8-sig")
         file.seek(0)
-        invalid = _find_invalid_utf8(file)
+        invalid = _find_invalid_utf8(read_lines(file))
     if invalid is None:
         return Encoding("utf-8-sig")
     line, word = invalid.line, invalid.word

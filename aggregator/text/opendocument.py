@@ -24,7 +24,7 @@ def is_spreadsheet(path: Path) -> bool:
 
 def read_sheets(path: Path) -> list[list[list[str]]]:
     """The rows of each sheet, as text. Raises BadZipFile, KeyError or lxml's XMLSyntaxError for a damaged file."""
-    parser = etree.XMLParser(resolve_entities=False, no_network=True)
+    parser = etree.XMLParser(resolve_entities=False, no_network=True, huge_tree=True)  # for cells of over 10 MB
     with ZipFile(path) as file:
         content = etree.fromstring(file.read("content.xml"), parser)
     return [list(_read_rows(table)) for table in content.iter(f"{_TABLE}table")]

@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from itertools import chain, islice
 from pathlib import Path
+from typing import TextIO
 
 from aggregator.errors import BadInput
 from aggregator.text.cell_links import LinkedText
@@ -39,6 +40,7 @@ _FORMULA_ESCAPE = re.compile(r"'(?=[=+\-@\t])")  # exports put it before text th
 _MARKDOWN_FENCE = re.compile(r"\s*```")
 _SEPARATOR_HINT = re.compile(r"\s*\"?sep=.\"?\s*", re.I)  # a first line that gives Excel the separator
 _ERROR_PREFIX = "\0"  # marks a row whose only cell is an error message; NUL is removed from real rows
+_LONG_LINE = "\0\n"  # stands for a line that is too long
 _INTEGER = re.compile(r"([+-]?[0-9]+)(?:[.,]0*)?")
 _GROUPED_INTEGER = re.compile(
     r"(?P<digits>[+-]?[0-9]{1,3}(?P<mark>[., '’\u202f])[0-9]{3}(?:(?P=mark)[0-9]{3})*)(?:(?!(?P=mark))[.,]0*)?"
@@ -151,20 +153,35 @@ def _open_csv(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Heade
         warn(encoding.warning)
     csv.field_size_limit(MAX_CELL_CHARS)
     with path.open(encoding=encoding.charset, errors=encoding.errors, newline="") as file:
-        first_lines = list(islice(file, HEADER_SEARCH_ROWS + 1))
+        first_lines = list(islice(_read_lines(file), HEADER_SEARCH_ROWS + 1))
         headers = {separator: _find_header(_parse_csv(first_lines, separator), columns) for separator in SEPARATORS}
         best = max(SEPARATORS, key=lambda separator: headers[separator].score)
         file.seek(0)
-        yield headers[best], _parse_csv(file, best)
+        yield headers[best], _parse_csv(_read_lines(file), best)
+
+
+def _read_lines(file: TextIO) -> Iterator[str]:
+    """Yield the cleaned lines of a file. Of one that is too long, only a piece at a time is in memory."""
+    while line := file.readline(MAX_CELL_CHARS + 1):
+        is_too_long = len(line) > MAX_CELL_CHARS
+        yield _LONG_LINE if is_too_long else _clean_line(line)
+        while len(line) > MAX_CELL_CHARS and not line.endswith(("\r", "\n")):
+            line = file.readline(MAX_CELL_CHARS + 1)
 
 
 def _parse_csv(lines: Iterable[str], separator: str) -> Iterator[_NumberedRow]:
     """The rows, each with the number of its last line."""
-    for line, row in split_rows(map(_clean_line, lines), separator):
+    for line, row in split_rows(lines, separator):
         if isinstance(row, str):
             yield line, [f"{_ERROR_PREFIX}{row}"]
+        elif any("\0" in cell for cell in row):
+            yield line, [f"{_ERROR_PREFIX}{_describe_limit()}"]
         elif len(row) != 1 or not _MARKDOWN_FENCE.match(row[0]):
             yield line, row
+
+
+def _describe_limit() -> str:
+    return f"is longer than the limit of {MAX_CELL_CHARS:,} characters; shorten it"
 
 
 def _clean_line(line: str) -> str:
@@ -178,7 +195,7 @@ def _open_workbook(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_
     """The header and all rows of the sheet with the best header."""
     from aggregator.text.workbook import open_sheets  # openpyxl is slow to import, and CSV doesn't need it
 
-    with open_sheets(path) as sheets:
+    with open_sheets(path, MAX_CELL_CHARS) as sheets:
         best_header = _Header(0, (), {})
         best_rows: Iterable[_NumberedRow] = ()
         for sheet in sheets:
@@ -225,6 +242,8 @@ def _build_rows(header: _Header, rows: Iterable[_NumberedRow]) -> Iterator[Row]:
     for line, cells in rows:
         if cells and cells[0].startswith(_ERROR_PREFIX):
             yield Row(line, {}, cells[0].removeprefix(_ERROR_PREFIX))
+        elif any(len(cell) > MAX_CELL_CHARS for cell in cells):
+            yield Row(line, {}, _describe_limit())
         elif any(cell.strip() for cell in cells[width:]):
             yield Row(line, {}, f"has {len(cells)} columns, not {width}; quote any text that contains the separator")
         elif any(cell.strip() for cell in cells):

@@ -1,12 +1,14 @@
 """Reads the sheets of an Excel or OpenDocument workbook."""
 
 import warnings
+import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import datetime, time
+from functools import partial
 from pathlib import Path
 from typing import Any
-from zipfile import BadZipFile
+from zipfile import BadZipFile, ZipFile
 
 from lxml.etree import XMLSyntaxError
 from openpyxl import load_workbook
@@ -18,13 +20,19 @@ from aggregator.text import opendocument
 from aggregator.text.cell_links import CellLinks, read_links, with_link
 
 Cells = list[str]
+CHUNK_BYTES = 1 << 16
 
 
 @contextmanager
-def open_sheets(path: Path) -> Iterator[list[Iterator[Cells]]]:
-    """For each visible sheet, an iterator over its rows as text. A link is a LinkedText. Raises BadInput."""
+def open_sheets(path: Path, max_text_bytes: int | None = None) -> Iterator[list[Iterator[Cells]]]:
+    """For each visible sheet, an iterator over its rows as text. A link is a LinkedText. Raises BadInput.
+
+    max_text_bytes: a workbook with a longer text is refused before it is parsed.
+    """
     book = None
     try:
+        if max_text_bytes:
+            _check_text_lengths(path, max_text_bytes)
         if opendocument.is_spreadsheet(path):
             sheets = [iter(rows) for rows in opendocument.read_sheets(path)]
         else:
@@ -33,13 +41,34 @@ def open_sheets(path: Path) -> Iterator[list[Iterator[Cells]]]:
             visible = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
             links = read_links(path)
             sheets = [_read_rows(sheet, links.get(sheet.title, {})) for sheet in visible]
-    except (BadZipFile, InvalidFileException, KeyError, ValueError, OSError, XMLSyntaxError) as error:
+    except (BadZipFile, InvalidFileException, KeyError, ValueError, OSError, XMLSyntaxError, zlib.error) as error:
         raise BadInput(f"{str(path)!r} is not a readable workbook; save it as .xlsx or CSV") from error
     try:
         yield sheets
     finally:
         if book is not None:
             book.close()
+
+
+def _check_text_lengths(path: Path, max_bytes: int) -> None:
+    """Raise BadInput if the XML has a longer stretch without a tag. A parser would hold all of it in memory."""
+    with ZipFile(path) as book:
+        for name in book.namelist():
+            if name.endswith(".xml") and _has_long_text(book, name, max_bytes):
+                raise BadInput(
+                    f"{str(path)!r} has a cell that is longer than the limit of {max_bytes:,} bytes; shorten it"
+                )
+
+
+def _has_long_text(book: ZipFile, name: str, max_bytes: int) -> bool:
+    text_bytes = 0
+    with book.open(name) as part:
+        for chunk in iter(partial(part.read, CHUNK_BYTES), b""):
+            pieces = chunk.split(b"<")
+            if text_bytes + len(pieces[0]) > max_bytes:
+                return True
+            text_bytes = len(pieces[-1]) if len(pieces) > 1 else text_bytes + len(chunk)
+    return False
 
 
 def _read_rows(sheet: Any, links: CellLinks) -> Iterator[Cells]:
