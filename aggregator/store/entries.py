@@ -10,6 +10,8 @@ from aggregator.errors import BadInput, IndexUnavailable
 MAX_UPDATE_ATTEMPTS = 20
 MAX_KEY_BYTES = 512
 MAX_VALUE_BYTES = 64 << 10
+READER_KIND = "reader"
+MAX_READER_BYTES = 1 << 20  # all lists of a reader are one entry, so that a page needs one request for them
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +45,7 @@ class KeyValueStore(Protocol):
         """Compare and swap: write the entry if it still has *version* (None: if it does not exist).
 
         Returns the new entry, or None on a conflict. Of several writers that pass the same version, exactly one
-        succeeds. Raises BadInput for a key over 512 bytes or a value over 64 KiB.
+        succeeds. Raises BadInput for a key over 512 bytes or a value over 64 KiB (1 MiB for a reader).
         """
         ...
 
@@ -69,10 +71,9 @@ def serialize_value(kind: str, key: str, value: Mapping[str, Any]) -> str:
         size_bytes = len(text.encode())
     except (ValueError, RecursionError) as error:  # ValueError: NaN, a lone surrogate or a circular reference
         raise BadInput(f"the {kind} {key!r} cannot be stored as JSON ({error}); correct its value") from None
-    if size_bytes > MAX_VALUE_BYTES:
-        raise BadInput(
-            f"the {kind} {key!r} has {size_bytes} bytes of JSON, more than {MAX_VALUE_BYTES}; make it shorter"
-        )
+    max_bytes = MAX_READER_BYTES if kind == READER_KIND else MAX_VALUE_BYTES
+    if size_bytes > max_bytes:
+        raise BadInput(f"the {kind} {key!r} has {size_bytes} bytes of JSON, more than {max_bytes}; make it shorter")
     return text
 
 
