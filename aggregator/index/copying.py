@@ -120,7 +120,7 @@ class IndexCopier:
         total = self._source.counts().stories
         stories = self._source.scan(ALL_STORED)
         if excluded:
-            stories = (story for story in stories if not excluded.has(story.site, story.canonical_url))
+            stories = (story for story in stories if not excluded.has_story(story))
         return self._write_batches(stories, write, f"of {total} stories")
 
     def _copy_pages(self) -> int:

@@ -1,19 +1,49 @@
 """The list of takedowns, kept in the key-value store of the index."""
 
 import time
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Self
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
-from aggregator.model import Page, from_dict, to_dict
+from aggregator.model import Page, Story, from_dict, to_dict
 from aggregator.store.entries import StoreEntry, update_entry
 from aggregator.text.urls import BadUrl, canonical, story_id
 
 KIND = "forgotten"  # of the entries in the key-value store
 REFRESH_S = 30.0  # how often a running crawl reloads the takedowns
 MAX_URLS = 12  # of one story; an entry holds 64 KB, and a URL has up to 4,096 characters
+MAX_FETCHES = 200
+MAX_IDS = 50
+
+
+@dataclass(frozen=True, slots=True)
+class SharedUrls:
+    """The URLs that a taken-down story has in common with other stories. They can't be blocked as a whole.
+
+    urls: for each, whether the story was still there, so that all later fetches are blocked too.
+    fetches: when the story was fetched, oldest first. story_ids: the ids that it had.
+    """
+
+    urls: Mapping[str, bool] = field(default_factory=dict)
+    fetches: tuple[datetime, ...] = ()
+    story_ids: tuple[str, ...] = ()
+
+    def covers(self, url: str, fetched: datetime) -> bool:
+        """Return whether a fetch of a canonical URL is one of the taken-down story."""
+        spellings = url_spellings(url).intersection(self.urls)
+        if not spellings or not self.fetches:
+            return False
+        is_blocked = any(self.urls[spelling] for spelling in spellings)
+        return fetched in self.fetches or (is_blocked and fetched > self.fetches[-1])
+
+    def shortened(self) -> "SharedUrls":
+        """Return as much as fits into an entry."""
+        blocked_first = sorted(self.urls.items(), key=lambda item: (not item[1], item[0]))
+        fetches = (*self.fetches[:-1][:MAX_FETCHES], *self.fetches[-1:])
+        return SharedUrls(dict(blocked_first[: MAX_URLS // 2]), fetches, self.story_ids[:MAX_IDS])
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +51,7 @@ class Takedown:
     """The takedown of one story or site.
 
     what: the canonical URL of the story, or the name of the site. also: other URLs of the story.
+    shared: its URLs that other stories have had too.
     at, by, reason: when it was taken down, by whom, and why.
     lifted, lifted_by, lifted_why: the same for undoing it. `lifted` is None while the takedown is in force.
     """
@@ -34,6 +65,7 @@ class Takedown:
     lifted: datetime | None = None
     lifted_by: str = ""
     lifted_why: str = ""
+    shared: SharedUrls | None = field(default=None, kw_only=True)
 
     @property
     def key(self) -> str:
@@ -58,13 +90,16 @@ class TakedownCache:
     def __init__(self, index: Index) -> None:
         self._index = index
         self._keys: frozenset[str] = frozenset()
+        self._shared: list[SharedUrls] = []
         self.load()
         self._initial_keys = self._keys
 
     def load(self) -> None:
         """Reload the takedowns. Raises IndexUnavailable, and then keeps the previous ones."""
         self._loaded_at = time.monotonic()
-        self._keys = frozenset(key for takedown in load_takedowns(self._index) for key in takedown.keys)
+        takedowns = [takedown for takedown in load_takedowns(self._index) if not takedown.lifted]
+        self._keys = frozenset(key for takedown in takedowns for key in takedown.keys)
+        self._shared = [takedown.shared for takedown in takedowns if takedown.shared]
 
     @property
     def is_stale(self) -> bool:
@@ -86,7 +121,17 @@ class TakedownCache:
 
     def has_page(self, page: Page) -> bool:
         """Whether a page was taken down, by its site or by its URL before or after redirects."""
-        return bool(self._keys) and self.has(page.site, *page_urls(page))
+        if not self._keys:
+            return False
+        urls = page_urls(page)
+        return self.has(page.site, *urls) or any(self._has_fetch(url, page.fetched) for url in urls)
+
+    def has_story(self, story: Story) -> bool:
+        """Whether a story was taken down, by its site or by its canonical URL."""
+        return self.has(story.site, story.canonical_url) or self._has_fetch(story.canonical_url, story.fetched)
+
+    def _has_fetch(self, url: str, fetched: datetime) -> bool:
+        return any(shared.covers(url, fetched) for shared in self._shared)
 
 
 def load_takedowns(index: Index) -> tuple[Takedown, ...]:

@@ -98,6 +98,23 @@ class Histories(RuleBasedStateMachine):
         with self.history.branch() as history:
             history.forget(pick([*self.history.shown.values()], position))
 
+    @precondition(lambda self: len(self.outlet.posts) < MAX_POSTS and self.outlet.online)
+    @rule(position=POSITIONS, is_move_first=st.booleans(), forgotten=POSITIONS)
+    def share_url_and_forget(self, position, is_move_first, forgotten):
+        """A post moves and another takes its URL, or it takes the URL of another and then moves."""
+        post = pick(self.outlet.online, position)
+        for step in ("move", "reuse") if is_move_first else ("reuse", "move"):
+            self.history.wait(370)
+            if step == "move":
+                self.outlet.rename(post)
+            elif is_move_first:
+                self.outlet.reuse_old_url(post)
+            else:
+                post = self.outlet.reuse_url(post)
+            self.history.crawl(5)
+        with self.history.branch() as history:
+            history.forget(pick([*self.history.shown.values()], forgotten))
+
     @precondition(lambda self: "update" not in self.done)
     @rule(position=POSITIONS)
     def update_record(self, position):

@@ -21,6 +21,7 @@ class Post:
     """news: its first headline, with which all later ones start. urls: the current one is last.
 
     target: the post that its URLs redirect to while it is deleted. changes: the kinds that it has gone through.
+    updated: what its page says. has_time: False if the outlet gives only the day of publication.
     """
 
     number: int
@@ -33,6 +34,12 @@ class Post:
     is_in_feed: bool = True
     target: "Post | None" = None
     changes: set[str] = field(default_factory=set)
+    updated: datetime | None = None
+    has_time: bool = True
+
+    @property
+    def printed_date(self) -> str:
+        return (self.published if self.has_time else self.published.date()).isoformat()
 
     @property
     def summary(self) -> str:
@@ -95,6 +102,11 @@ class ChangingOutlet:
         self._add_url(post)
         post.changes.add("url")
 
+    def move(self, post: Post, url: str) -> None:
+        """Give a post another URL, and change nothing else."""
+        self._add_url(post, url)
+        post.changes.add("url")
+
     def redate(self, post: Post) -> None:
         post.published = _current_minute()
         post.changes.add("date")
@@ -117,6 +129,13 @@ class ChangingOutlet:
             each.changes.add("reuse")
         return successor
 
+    def reuse_old_url(self, post: Post, who: str = PEOPLE[0]) -> Post:
+        """Publish another post at the URL that this one has moved away from."""
+        successor = self.publish(who, post.urls[-2])
+        for each in (post, successor):
+            each.changes.add("reuse")
+        return successor
+
     def respond(self, url: str) -> tuple[int, str, str]:
         """The status, the URL after redirects, and the body."""
         if url in (FEED, SITEMAP):
@@ -129,7 +148,9 @@ class ChangingOutlet:
         if post is None:
             return 404, url, ""
         self.served[post] = post.title
-        date = f'<meta property="article:published_time" content="{post.published.isoformat()}">'
+        date = f'<meta property="article:published_time" content="{post.printed_date}">'
+        if post.updated:
+            date += f'<meta property="article:modified_time" content="{post.updated.isoformat()}">'
         text = "".join(f"<p>{paragraph}</p>" for paragraph in post.paragraphs)
         head = f'<html lang="en"><head><title>{post.title}</title>{date if self.prints_dates else ""}</head>'
         return 200, post.urls[-1], f"{head}<body><article><h1>{post.title}</h1>{text}</article></body></html>"
@@ -142,7 +163,7 @@ class ChangingOutlet:
     def _render_feed(self) -> str:
         items = "".join(
             f"<item><title>{post.title}</title><link>{post.urls[-1]}</link>"
-            f"<pubDate>{format_datetime(post.published)}</pubDate>"
+            f"<pubDate>{format_datetime(post.published) if post.has_time else ''}</pubDate>"
             f"<description>{post.summary if self._has_summaries else ''}</description></item>"
             for post in reversed(self.online + self._copies)
             if post.is_in_feed
@@ -154,7 +175,7 @@ class ChangingOutlet:
         entries = "".join(
             f"<url><loc>{post.urls[-1]}</loc><news:news>"
             f"<news:title>{post.title}{' in pictures' if post.number % 2 else ''}</news:title>"
-            f"<news:publication_date>{post.published.isoformat()}</news:publication_date></news:news></url>"
+            f"<news:publication_date>{post.printed_date}</news:publication_date></news:news></url>"
             for post in self.online
         )
         return f"<urlset {NAMESPACES}>{entries}</urlset>"

@@ -18,7 +18,7 @@ from aggregator.archive.compaction import compact
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.index.pagelog import story_at
-from aggregator.index.takedowns import Takedown
+from aggregator.index.takedowns import Takedown, page_urls
 from aggregator.model import HEADLINE, Story
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
@@ -28,6 +28,7 @@ from aggregator.pipeline.imports import import_files
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.query.visibility import ALL_STORED
 from aggregator.revisions.marks import story_marks
+from aggregator.text.urls import canonical
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.bulletin import Alert
 from aggregator.watch.checks import check_watches
@@ -81,24 +82,35 @@ class History:
             yield History(config, index, self._clock, self.outlet)
 
     def forget(self, post: Post) -> None:
-        """Take down the URLs of a post's stories. Every story at one of them must go, and no other."""
-        before, archived = self.stories(), self._archived_posts()
+        """Take down the URLs of a post's stories twice. Every story at one of them must go.
+
+        A post that has never had one of them must keep its stories and its pages.
+        """
+        before, archived = self.stories(), self._archived_posts(with_redirects=False)
         urls = {story.canonical_url for story in self.stories(post)}
-        for url in sorted(urls):
-            take_down(self.config, self.index, Takedown(url, False, datetime.now(UTC), "editor"))
-        others = {story.id for story in before if story.canonical_url not in urls}
-        assert {story.id for story in self.stories()} == others
-        posts = {self.outlet.find_post(story.title) for story in before if story.id not in others}
-        remaining = self._archived_posts()
-        assert post not in remaining, "the archive still has it"
-        assert all(remaining[other] for other in archived.keys() - posts), "the archive lost another post"
+        spared = {other for other in self.outlet.posts if urls.isdisjoint(map(canonical, other.urls))}
+        others = {story.id for story in before if self.outlet.find_post(story.title) in spared}
+        for _ in range(2):
+            for url in sorted(urls):
+                take_down(self.config, self.index, Takedown(url, False, datetime.now(UTC), "editor"))
+            assert all(self.index.get([*others])), "the index lost another story"
+            assert not any(story.canonical_url in urls for story in self.stories())
+            assert post not in self._archived_posts(), "the archive still has it"
+            self._assert_pages_remain(archived, spared)
         assert not any(alert.title.startswith(post.news) for alert in self.alerts())
         replay(self.config, runs.list_files(self.config.archive_dir, runs.DONE))
         assert not self.stories(post), "a replay brings it back"
         assert all(self.index.get([*others])), "a replay removes another story"
+        self._assert_pages_remain(archived, spared)
 
-    def _archived_posts(self) -> Counter[Post]:
+    def _assert_pages_remain(self, before: Counter[Post], posts: set[Post]) -> None:
+        after = self._archived_posts(with_redirects=False)
+        assert all(after[post] == before[post] for post in posts), "the archive lost a page of another post"
+
+    def _archived_posts(self, *, with_redirects: bool = True) -> Counter[Post]:
+        """Count the pages of each post. with_redirects: also those that were requested at another URL."""
         pages = [page for path in runs.walk_files(self.config.archive_dir) for page in runs.read_pages(path)]
+        pages = [page for page in pages if with_redirects or len(page_urls(page)) == 1]
         texts = [page.headline.title if page.status != 200 and page.headline else page.body.decode() for page in pages]
         return Counter(post for post in self.outlet.posts for text in texts if post.news in text)
 

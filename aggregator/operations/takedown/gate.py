@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections.abc import Iterable
+from datetime import datetime
 from pathlib import Path
 
 from aggregator.archive.removal import remove_pages
@@ -12,7 +13,7 @@ from aggregator.errors import ArchiveFull, IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.index.takedowns import TakedownCache, page_urls
 from aggregator.model import Page, Story
-from aggregator.operations.takedown.target import find_target, remove_from_index
+from aggregator.operations.takedown.target import TakedownTarget, find_target, remove_from_index
 from aggregator.text.urls import story_id
 
 log = logging.getLogger(__name__)
@@ -24,7 +25,8 @@ class TakedownGate:
     def __init__(self, index: Index) -> None:
         self.takedowns = TakedownCache(index)
         self._index = index
-        self._rejected_urls: set[str] = set()  # canonical
+        self._rejected: set[tuple[str, datetime | None]] = set()  # the canonical URL and the time of a fetch
+        self._new_targets: list[TakedownTarget] = []
 
     async def check_page(self, page: Page) -> None:
         """Drop a page whose site or URL was taken down. Raises TakedownRequested, IndexUnavailable."""
@@ -35,22 +37,28 @@ class TakedownGate:
 
     def check_story(self, story: Story) -> None:
         """Drop a story whose declared canonical URL was taken down. Raises TakedownRequested."""
-        if self.takedowns.has(story.site, story.canonical_url):
-            self._rejected_urls.add(story.canonical_url)
+        if self.takedowns.has_story(story):
+            self.mark_rejected(story.canonical_url, story.fetched)
             raise _drop(story.url)
 
-    def mark_rejected(self, url: str) -> None:
-        """Remember the canonical URL of a dropped page, so that it is removed from the archive."""
-        self._rejected_urls.add(url)
+    def mark_rejected(self, url: str, fetched: datetime | None = None) -> None:
+        """Remember the canonical URL of a dropped page, so that it is removed from the archive.
+
+        fetched: the time of that page, because the URL may have had another story before. None means all its pages.
+        """
+        self._rejected.add((url, fetched))
 
     def clean_archive_file(self, path: Path) -> int:
         """Remove the dropped pages from an archive file. Returns their number. Raises ArchiveFull."""
-        rejected_urls = frozenset(self._rejected_urls)
-        if not rejected_urls:
+        rejected = frozenset(self._rejected)
+        if not rejected and not self._new_targets:
             return 0
 
         def is_taken_down(record: ArchivedPage) -> bool:
-            return self.takedowns.has_page(record.page) or not rejected_urls.isdisjoint(page_urls(record.page))
+            page = record.page
+            if any((url, page.fetched) in rejected or (url, None) in rejected for url in page_urls(page)):
+                return True
+            return self.takedowns.has_page(page) or any(target.covers_record(record) for target in self._new_targets)
 
         return remove_pages(path, is_taken_down)
 
@@ -68,9 +76,10 @@ class TakedownGate:
         for takedown in self.takedowns.new_takedowns:
             target = find_target(self._index, takedown)
             remove_from_index(self._index, target)
-            self._rejected_urls |= target.urls
-        if self._rejected_urls:  # also covers pages of an earlier crawl that was killed before this step
-            self._index.delete([story_id(url) for url in self._rejected_urls])
+            self._new_targets.append(target)
+        if self._rejected:  # an earlier crawl may have stored their stories, and been killed before this step
+            stories = self._index.get([story_id(url) for url in {url for url, _ in self._rejected}])
+            self._index.delete([story.id for story in stories if story and self.takedowns.has_story(story)])
 
 
 def _drop(url: str) -> TakedownRequested:

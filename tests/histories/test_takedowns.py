@@ -1,0 +1,138 @@
+"""A takedown removes its own story and no other, although stories move and their URLs are reused."""
+
+import shutil
+from contextlib import nullcontext
+from datetime import UTC, datetime
+
+import pytest
+
+from aggregator.archive import runs
+from aggregator.index.takedowns import Takedown, lift_takedown
+from aggregator.operations.takedown.forget import take_down
+from aggregator.operations.takedown.target import unblock_pages
+from aggregator.pipeline.reprocess.replay import replay
+from aggregator.text.urls import canonical
+from tests.support import inline_crawl
+from tests.support.backends import temporary_server_index
+from tests.support.changing_outlet import ChangingOutlet
+from tests.support.history import open_history
+
+NAMES = ("Odessa Quill", "Barnaby Thorne", "Ines Calloway")
+
+
+@pytest.fixture
+def history(request, tmp_path, small_gazetteer):
+    is_on_server = getattr(request, "param", "") == "elasticsearch"
+    server = temporary_server_index(request.getfixturevalue("elasticsearch")) if is_on_server else nullcontext("")
+    with server as address, open_history(tmp_path, ChangingOutlet(), address) as history:
+        yield history
+
+
+def play(history, steps):
+    """Returns the posts. "new" publishes one at the first URL, and "move" renames the latest."""
+    outlet = history.outlet
+    posts = [outlet.publish()]
+    crawl(history)
+    for step in steps.split():
+        if step == "move":
+            outlet.rename(posts[-1])
+        elif step == "block":
+            outlet.is_blocking = not outlet.is_blocking
+            continue
+        else:
+            reuse = outlet.reuse_old_url if len(posts[-1].urls) > 1 else outlet.reuse_url
+            posts.append(reuse(posts[-1], NAMES[len(posts)]))
+        crawl(history)
+    return posts
+
+
+def crawl(history):
+    history.wait(5)
+    inline_crawl.crawl(history.config, history.outlet)
+    history.wait(370)
+
+
+def take_down_url(history, url):
+    return take_down(history.config, history.index, Takedown(canonical(url), False, datetime.now(UTC), "editor"))
+
+
+def stored_posts(history):
+    return {history.outlet.find_post(story.title) for story in history.stories()}
+
+
+@pytest.mark.parametrize(
+    ("steps", "position"),
+    [
+        ("move new", 0),
+        ("new move", 1),
+        ("move new move", 1),
+        ("move new move new", 1),
+        ("move new move new move", 2),
+        ("move block new block move", 0),
+        ("block new block move", 1),
+    ],
+)
+def test_a_moved_story_goes_and_those_that_shared_its_url_stay(history, steps, position):
+    history.forget(play(history, steps)[position])
+
+
+@pytest.mark.elasticsearch
+@pytest.mark.parametrize("history", ["elasticsearch"], indirect=True)
+def test_the_middle_one_of_three_stories_at_a_url_goes_on_elasticsearch(history):
+    history.forget(play(history, "move new move new")[1])
+
+
+@pytest.mark.parametrize(("steps", "position"), [("move new", 0), ("new move", 1)])
+def test_old_archive_files_do_not_bring_it_back(history, tmp_path, steps, position):
+    posts = play(history, steps)
+    backup = shutil.copytree(history.config.archive_dir, tmp_path / "backup")
+    take_down_url(history, posts[position].urls[-1])
+    shutil.copytree(backup, history.config.archive_dir, dirs_exist_ok=True)
+    replay(history.config, runs.list_files(history.config.archive_dir, runs.DONE))
+    assert stored_posts(history) == {posts[1 - position]}
+    assert take_down_url(history, posts[position].urls[-1]).pages == 0
+
+
+def test_the_story_that_took_the_old_url_is_still_crawled(history):
+    moved, successor = play(history, "move new")
+    take_down_url(history, moved.urls[-1])
+    history.outlet.retitle(successor)
+    crawl(history)
+    assert [story.title for story in history.stories()] == [successor.title]
+
+
+def test_a_later_story_that_gets_the_freed_id_survives_a_repetition(history):
+    moved, successor = play(history, "move new")
+    take_down_url(history, moved.urls[-1])
+    third = history.outlet.reuse_url(successor, NAMES[2])
+    crawl(history)
+    take_down_url(history, moved.urls[-1])
+    assert stored_posts(history) == {successor, third}
+
+
+def test_an_old_url_spares_the_earlier_story_at_the_current_one(history):
+    outlet = history.outlet
+    earlier = outlet.publish()
+    history.wait(180)
+    target = outlet.publish(NAMES[1])
+    crawl(history)
+    outlet.delete(earlier)
+    outlet.move(target, earlier.urls[0])
+    crawl(history)
+    take_down_url(history, target.urls[0])
+    for _ in range(2):
+        crawl(history)
+        replay(history.config, runs.list_files(history.config.archive_dir, runs.DONE))
+        assert stored_posts(history) == {earlier}
+    unblock_pages(history.index, lift_takedown(history.index, canonical(target.urls[0]), datetime.now(UTC), "", ""))
+    crawl(history)
+    assert stored_posts(history) == {earlier, target}
+
+
+def test_a_story_that_later_redirects_to_a_taken_down_one_stays(history):
+    target, other = history.outlet.publish(), history.outlet.publish(NAMES[1])
+    crawl(history)
+    take_down_url(history, target.urls[0])
+    history.outlet.delete(other, target)
+    crawl(history)
+    assert stored_posts(history) == {other}
