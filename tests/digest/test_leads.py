@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.digest.excerpt import excerpt
 from aggregator.digest.leads import choose_lead
-from aggregator.model import TaggedPerson
+from aggregator.model import HEADLINE, TaggedPerson
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_next_step
 from aggregator.ranking.summary import choose_summary
@@ -19,8 +19,9 @@ NEWS = "Nova Vale has bought a retired river ferry and lives on it with two dogs
 @pytest.mark.parametrize(
     ("title", "is_chosen"), [("Nova Vale moves onto her new ferry", True), ("Fans of Nova Vale queue at dawn", False)]
 )
-def test_a_free_story_replaces_a_paywall_only_if_it_has_the_news(title, is_chosen):
-    paid = make_story("a", TITLE, is_free=False, people=(TaggedPerson("nova-vale", "Nova Vale", "about", 1.0),))
+@pytest.mark.parametrize("lock", [{"is_free": False}, {"kind": HEADLINE}], ids=["paywall", "login"])
+def test_a_free_story_replaces_a_locked_one_only_if_it_has_the_news(title, is_chosen, lock):
+    paid = make_story("a", TITLE, **lock, people=(TaggedPerson("nova-vale", "Nova Vale", "about", 1.0),))
     free = make_story("b", title, site="courier")
     assert choose_headline([paid, free], "en") == paid
     assert choose_lead([paid, free], "en") == (free if is_chosen else paid)
