@@ -98,6 +98,14 @@ def test_an_event_of_another_day_can_be_added_until_it_is_removed(index: Index, 
     assert old.id not in item_ids(apply_edits(index, edition, NO_EDITS.pin(old.id), CLOCK))
 
 
+def test_pinning_a_headline_leaves_an_added_item_its_summary(index: Index, edition: Edition) -> None:
+    old = make_outlet_story("attic", NOON - 3 * DAY)
+    store_as_event(index, old)
+    pinned = edition.also[-1].event
+    edited = apply_edits(index, edition, NO_EDITS.add(old.id).pin(pinned), CLOCK)
+    assert [event.id for event in edited.events] == [pinned, *(event.id for event in edition.events), old.id]
+
+
 def test_a_link_under_an_item_can_be_dropped_or_become_an_item(index: Index) -> None:
     stories = [make_outlet_story(f"site{number}", NOON - number * MINUTE) for number in range(5)]
     index.load([replace(story, cluster=story.id, thread="ferry") for story in stories])
