@@ -12,9 +12,15 @@ from aggregator.text.days import Clock
 MAX_FOLLOWED_CANDIDATES = 30
 
 
-def find_top_events(index: Index, day: date, clock: Clock, reader: ReaderProfile = DEFAULT_READER) -> TopEvents:
-    """The events that are likely to weigh most, and those about people whom the reader follows."""
-    query = all_of(period_query(*clock.span(day), clock.zone), NEWS)
+def find_top_events(
+    index: Index, day: date, clock: Clock, reader: ReaderProfile = DEFAULT_READER, first_day: date | None = None
+) -> TopEvents:
+    """The events that are likely to weigh most, and those about people whom the reader follows.
+
+    first_day: also look at the days since this one.
+    """
+    start, end = clock.span(first_day or day)[0], clock.span(day)[1]
+    query = all_of(period_query(start, end, clock.zone), NEWS)
     buckets = index.top_values(query, "cluster", MAX_BUCKETS)  # without events that have only duplicates on this day
     weights = estimate_weights(index, query, buckets)
     candidates = choose_candidates(buckets, weights)

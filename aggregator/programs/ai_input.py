@@ -4,7 +4,7 @@ from dataclasses import fields, is_dataclass, replace
 from typing import Any, TypeVar
 
 from aggregator.digest.changes import StoryChange
-from aggregator.digest.edition import DigestEntry
+from aggregator.digest.edition import DigestEntry, ItemUpdate
 from aggregator.digest.quotes import CreditedQuote, CreditedSummary
 from aggregator.fetch.content_signals import AI_INPUT
 from aggregator.operations.publisher_signals import PublisherSignals
@@ -29,6 +29,8 @@ def _withhold(value: Any, signals: PublisherSignals) -> Any:
             return None
         if isinstance(value, DigestEntry):
             return replace(value, excerpt="", authors=(), image=None)
+        if isinstance(value, ItemUpdate):
+            return replace(value, sentence="")
         if isinstance(value, StoryChange):
             return replace(value, note="")
     return replace(value, **{field.name: _withhold(getattr(value, field.name), signals) for field in fields(value)})

@@ -6,13 +6,12 @@ from datetime import datetime
 
 from aggregator.config import Config
 from aggregator.digest.corrections import correct_edition
-from aggregator.digest.render import FORMATS, file_name, render
+from aggregator.digest.files import rewrite_files
 from aggregator.digest.selection import EVERYTHING
-from aggregator.digest.storage import FOLDER, StoredDigest
+from aggregator.digest.storage import StoredDigest, stored_paths
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
 from aggregator.query.nodes import Node
-from aggregator.text.files import save
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import list_watches
 
@@ -21,7 +20,7 @@ log = logging.getLogger(__name__)
 
 def render_digests_again(config: Config, index: Index, now: datetime, story_ids: Collection[str]) -> None:
     """Rewrite the files of the digests that have one of these stories. A digest that fails is logged and skipped."""
-    for path in sorted((config.digest_dir / FOLDER).glob("*/*.json")):
+    for path in stored_paths(config.digest_dir):
         try:
             stored = path.read_bytes()
             if any(f'"{story_id}"'.encode() in stored for story_id in story_ids):
@@ -35,10 +34,4 @@ def _render_again(config: Config, index: Index, now: datetime, digest: StoredDig
         watch = next((watch for watch in list_watches(index) if watch.name == digest.edition.watch), None)
         return WatchQueryParser.from_config(config, now, index).parse_watch(watch).node if watch else EVERYTHING
 
-    edition = correct_edition(index, digest.edition, get_query)
-    for form in FORMATS:
-        path = config.digest_dir / file_name(edition, form)
-        if path.exists():
-            save(
-                path, [render(edition, form, images=config.digest_images, web=config.web_address, name=config.web_name)]
-            )
+    rewrite_files(correct_edition(index, digest.edition, get_query), config.digest_dir, config)

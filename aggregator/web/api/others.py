@@ -9,7 +9,7 @@ from fastapi import APIRouter, Path, Query
 from aggregator.digest import Edition
 from aggregator.search.suggest import Suggestion
 from aggregator.web.api.responses import documented
-from aggregator.web.html.editions import full_digest
+from aggregator.web.html.editions import full_digest, period_digest
 from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.views.sites import OverallHealth, SiteActivity, overall_health, site_activity
 
@@ -36,9 +36,16 @@ def get_health(context: CurrentContext) -> OverallHealth:
 
 
 @router.get("/digests/{day}", tags=["digests"], responses=documented("digest"), summary="The digest of a day")
-def get_digest(day: Annotated[date, Path(examples=["2026-11-05"])], context: CurrentContext) -> Edition:
-    """The day's events, and its stories by celebrity, each with an excerpt and a link."""
-    return full_digest(context, day)
+def get_digest(
+    day: Annotated[date, Path(examples=["2026-11-05"])],
+    context: CurrentContext,
+    since: Annotated[str, Query(max_length=40, description="Also cover the days since this one, up to 31.")] = "",
+) -> Edition:
+    """The day's events, and its stories by celebrity, each with an excerpt and a link.
+
+    A digest of several days has no stories by celebrity.
+    """
+    return period_digest(context, since, day) if since else full_digest(context, day)
 
 
 @router.get("/suggest", tags=["suggest"], responses=documented("suggest"), summary="Complete what is being typed")

@@ -1,16 +1,17 @@
 """The data of the page on which an editor changes a digest."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import blake2b
 
 from aggregator.channels import Channel
 from aggregator.channels.subscriptions import has_unsubscribed
-from aggregator.digest import CreditedQuote, Edition, StoryLink
+from aggregator.digest import CreditedQuote, Edition, ItemUpdate, StoryLink
 from aggregator.digest.editing import apply_stored_edits, event_stories
 from aggregator.digest.edits import DigestEdits, load_edits
 from aggregator.digest.outlets import outlet_name
 from aggregator.digest.sections import display_title
+from aggregator.digest.updates import update_edition
 from aggregator.service.context import AppContext
 from aggregator.watch.digests import digest_channels
 from aggregator.watch.drafts import open_days
@@ -33,6 +34,7 @@ class DraftItem:
     note: str
     is_brief: bool
     headlines: tuple[StoryLink, ...]
+    updates: tuple[ItemUpdate, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,13 +57,15 @@ def load_draft(context: AppContext, day: date) -> Edition:
     """The digest of a day from the current index, with the editor's changes."""
     digests = digest_service(context)
     edition = context.cache.get_or_set(("draft", day), DIGEST_TTL_S, lambda: digests.compose(day, None).edition)
-    return apply_stored_edits(context.index, edition, context.now())
+    clock = context.now()
+    return update_edition(context.index, apply_stored_edits(context.index, edition, clock), clock.now)
 
 
 def fingerprint(edition: Edition) -> str:
     """Of the stories and notes, but not of counts, which change with every crawl."""
     items = [(event.lead.id, event.editor_note) for event in edition.events]
     items += [(brief.id, brief.editor_note) for brief in edition.also]
+    items += [(brief.id, "") for brief in edition.since_midnight]
     return blake2b(ascii((items, edition.editor_note)).encode(), digest_size=8).hexdigest()
 
 
@@ -94,15 +98,13 @@ def _items(context: AppContext, edition: Edition) -> list[DraftItem]:
         lead = StoryLink(event.lead.id, event.lead.title, event.lead.url, event.lead.outlet)
         teaser = event.teaser(), event.summary_credit
         headlines = _headlines(context, event.id, lead)
-        items.append(
-            DraftItem(event.id, lead, *teaser, event.quote, event.related, event.editor_note, False, headlines)
-        )
+        item = DraftItem(event.id, lead, *teaser, event.quote, event.related, event.editor_note, False, headlines)
+        items.append(replace(item, updates=event.updates))
     for brief in edition.also:
         lead = StoryLink(brief.id, brief.title, brief.url, brief.outlet)
         headlines = _headlines(context, brief.event, lead)
-        items.append(
-            DraftItem(brief.event, lead, "", "", brief.quote, brief.related, brief.editor_note, True, headlines)
-        )
+        item = DraftItem(brief.event, lead, "", "", brief.quote, brief.related, brief.editor_note, True, headlines)
+        items.append(replace(item, updates=brief.updates))
     return items
 
 

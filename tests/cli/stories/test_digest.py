@@ -196,3 +196,20 @@ def test_an_unsupported_file_extension_is_rejected(run: CliRunner, populated_dir
 
 def test_a_date_range_is_rejected(run: CliRunner, populated_dir: Path) -> None:
     assert "give a single day" in run("digest", "--date", "last week").stderr
+
+
+def test_a_digest_of_several_days_has_a_file_of_its_own(run: CliRunner, populated_dir: Path) -> None:
+    path = Path(run("digest", *DAY, "--since", "2026-11-18", "--format", "text").stdout.strip())
+    assert path.name == "digest-2026-11-18-to-2026-11-20.txt"
+    assert "Wednesday, 18 November 2026 to Friday, 20 November 2026" in path.read_text(encoding="utf-8")
+    assert "existing digest" not in run("digest", *DAY).stderr
+
+
+@pytest.mark.parametrize(
+    ("since", "message"),
+    [("2026-11-21", "after its last day"), ("2026-10-20", "begin on 2026-10-21 or later"), ("soon!", "is not a date")],
+)
+def test_days_that_make_no_digest_are_refused(run: CliRunner, populated_dir: Path, since: str, message: str) -> None:
+    result = run("digest", *DAY, "--since", since)
+    assert result.returncode == 1
+    assert message in result.stderr
