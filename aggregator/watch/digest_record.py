@@ -45,6 +45,12 @@ class DigestRecord:
         if shared is None or self._channels_past(day).issubset(receivers):
             self.store.share(digest)
 
+    def remove(self, day: date, ids: Collection[str]) -> None:
+        """Take stories off the record of a day, so that the next digest has them."""
+        shared = self.store.load_shared(day) or {}
+        if not shared.keys().isdisjoint(ids):
+            self.store.share_ids(day, {id: use for id, use in shared.items() if id not in ids})
+
     def _channels_past(self, day: date) -> set[str]:
         if self.store.people:  # such a digest is only written to files
             return set()

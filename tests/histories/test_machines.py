@@ -83,6 +83,35 @@ def test_a_restored_index_sends_only_what_the_lost_one_did_not(history):
         assert [watch.is_paused for watch in list_watches(restored.index)] == [True, False]
 
 
+def test_a_removal_during_the_outage_is_not_skipped(history):
+    removed = history.outlet.publish()
+    history.outlet.publish("Barnaby Thorne")
+    history.crawl(5)
+    failure = datetime.now(UTC)
+    history.outlet.delete(removed)
+    for _ in range(3):  # one 404 is not yet a removal
+        history.wait(370)
+        inline_crawl.crawl(history.config, history.outlet)
+    assert history.stories(removed)[0].removed
+    skip_news(history.index, history.config, failure, datetime.now(UTC))
+    assert [alert.title for alert in history.alerts() if alert.is_update] == [removed.title]
+
+
+def test_a_story_that_may_be_from_the_outage_is_not_skipped_with_its_days_digest(history):
+    history.outlet.publish()
+    history.crawl(5)
+    history.wait(DAY + 120)
+    failure = datetime.now(UTC)
+    history.wait(60)
+    late = history.outlet.publish("Barnaby Thorne")
+    late.published, late.has_time = START, False
+    inline_crawl.crawl(history.config, history.outlet)
+    history.index.refresh()
+    skip_news(history.index, history.config, failure, datetime.now(UTC))
+    history.wait(DAY)
+    assert send_digests(history, "digests") == [[late]]
+
+
 @pytest.mark.parametrize("has_sitemap", [False, True])
 def test_a_gap_that_no_source_fills_is_noted_for_a_week(history, monkeypatch, has_sitemap):
     if not has_sitemap:
