@@ -64,7 +64,7 @@ def test_a_feed_that_is_too_long_loses_only_the_full_texts_of_its_oldest_entries
     assert list_ages(links) == list(range(100))
     assert list_ages(link for link in links if link.text) == list(range(64))
     assert {link.headline.summary for link in links} == {"Short."}
-    assert "limit of 1,048,576 characters, so 64 entries are read whole, and 36 older ones" in message
+    assert "limit of 1,048,576 characters; of its 100 entries, 64 are read whole, and 36 without" in message
 
 
 def test_one_huge_entry_does_not_hide_the_others():
