@@ -5,7 +5,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.index.base import Facet, FacetField
-from aggregator.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words
+from aggregator.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words, any_of
 from tests.support.stories import make_person, make_story
 
 STEP = 0.001  # days between stories; clustering is faster if all were first seen in the same week
@@ -179,6 +179,13 @@ def test_a_scan_does_not_see_later_writes(index: Index) -> None:
     stories = list(scan)
     assert [story.id for story in stories] == [f"s{n:04}" for n in range(1100)]
     assert {story.title for story in stories} == {"Zora"}
+
+
+def test_a_query_may_list_thousands_of_values_of_a_field(index: Index) -> None:
+    index.put([make_story("listed", site="site4999"), make_story("other", site="other")])
+    index.refresh()
+    sites = any_of(Exact("site", f"site{number}") for number in range(5000))
+    assert [story.id for story in index.scan(sites)] == ["listed"]
 
 
 def test_an_abandoned_scan_does_not_block_writes(index: Index) -> None:
