@@ -92,8 +92,8 @@ def _calendar_period(year: int, month: int, day: int) -> _Period:
 
 def _in_user_zone(period: _Period, parse_time: TimeParser) -> _Period:
     start, end = period
-    first_day = parse_time(f"{start:%Y-%m-%d}")
-    last_day = parse_time(f"{end - timedelta(days=1):%Y-%m-%d}")
+    first_day = parse_time(start.date().isoformat())
+    last_day = parse_time((end - timedelta(days=1)).date().isoformat())
     return (first_day[0], last_day[1]) if first_day and last_day else period
 
 

@@ -9,6 +9,9 @@ from zoneinfo import ZoneInfo
 from aggregator.errors import BadInput
 from aggregator.text.periods import parse_period
 
+# Times beyond these may overflow when days are added. As the open ends of a range, they are moved here.
+EARLIEST = datetime(1000, 1, 1, tzinfo=UTC)
+LATEST = datetime(9000, 1, 1, tzinfo=UTC)
 _AMBIGUOUS_DATE = re.compile(r"\s*(0?[1-9]|1[0-2])([/-])(0?[1-9]|1[0-2])(?:\2(?:20)?(\d\d)\b.*)?", re.DOTALL)
 _ISO_TIME = re.compile(r"\dT\d\d:")  # on a page, its midnight means "no time"; a user or a link means that moment
 _ELAPSED_TIME = re.compile(r"(?:\b|\d)(?:min(?:ute)?s?|h(?:ou)?rs?|h)\b", re.IGNORECASE)  # "3 hours ago", "last 24h"
@@ -28,22 +31,28 @@ class Clock:
 
     def since(self, text: str) -> datetime:
         """The start of the period that *text* describes; midnight for a day. Raises BadInput."""
-        return self._parse(text)[0]
+        start, _ = self._parse(text)
+        if start > LATEST:
+            raise _out_of_range(text)
+        return max(start, EARLIEST)
 
     def until(self, text: str) -> datetime:
         """The end of the period that *text* describes; the next midnight for a day. Raises BadInput."""
-        return self._parse(text)[1]
+        _, end = self._parse(text)
+        if end < EARLIEST:
+            raise _out_of_range(text)
+        return min(end, LATEST)
 
     def period(self, text: str) -> tuple[datetime, datetime] | None:
         """[start, end) of the period that *text* describes, or None. For a point in time, both are the same."""
         try:
-            return self._parse(text)
+            return self._parse_in_range(text)
         except BadInput:
             return None
 
     def day(self, text: str) -> date:
         """The day that *text* describes. Raises BadInput if it is not a date, or is a longer period."""
-        start, end = self._parse(text)
+        start, end = self._parse_in_range(text)
         first_day = start.astimezone(self.zone).date()
         last_day = max(start, end - timedelta(hours=12)).astimezone(self.zone).date()  # a night runs past midnight
         if last_day > first_day:
@@ -51,10 +60,24 @@ class Clock:
         return first_day
 
     def span(self, day: date) -> tuple[datetime, datetime]:
-        """The start of a day and of the next one. They are 23 or 25 hours apart when the clocks change."""
+        """The start of a day and of the next one. They are 23 or 25 hours apart when the clocks change.
+
+        Raises BadInput for a day that is out of range.
+        """
+        if not EARLIEST.year - 1 <= day.year <= LATEST.year:
+            raise _out_of_range(day.isoformat())
+        return self._span(day)
+
+    def _span(self, day: date) -> tuple[datetime, datetime]:
         start = datetime.combine(day, time(), self.zone)
         end = datetime.combine(day + timedelta(days=1), time(), self.zone)
         return start.astimezone(UTC), end.astimezone(UTC)
+
+    def _parse_in_range(self, text: str) -> tuple[datetime, datetime]:
+        start, end = self._parse(text)
+        if start < EARLIEST or end > LATEST:
+            raise _out_of_range(text)
+        return start, end
 
     def _parse(self, text: str) -> tuple[datetime, datetime]:
         if period := self._parse_phrase(text):
@@ -71,9 +94,9 @@ class Clock:
             when = parsed.when if parsed.has_zone else parsed.when.replace(tzinfo=self.zone).astimezone(UTC)
             if parsed.has_time or _ISO_TIME.search(text):
                 return when, when
-            return self.span(when.astimezone(self.zone).date())
+            return self._span(when.astimezone(self.zone).date())
         except OverflowError:
-            raise BadInput(f"{text!r} is out of range; write a date in this century") from None
+            raise _out_of_range(text) from None
 
     def _parse_phrase(self, text: str) -> tuple[datetime, datetime] | None:
         """[start, end) of a phrase such as "last weekend". Raises BadInput for a day that doesn't exist."""
@@ -86,7 +109,14 @@ class Clock:
         if period is None:
             return None
         start, end = (self.now if bound == local_now else bound.replace(tzinfo=zone) for bound in period)
-        return start.astimezone(UTC), end.astimezone(UTC)
+        try:
+            return start.astimezone(UTC), end.astimezone(UTC)
+        except OverflowError:
+            raise _out_of_range(text) from None
+
+
+def _out_of_range(text: str) -> BadInput:
+    return BadInput(f"{text!r} is out of range; write a date in this century")
 
 
 def days_between(first: date, last: date) -> list[date]:
@@ -109,4 +139,7 @@ def describe_ambiguity(text: str, now: datetime) -> str:
 def parse_iso_datetime(text: str) -> datetime:
     """An ISO 8601 timestamp in UTC, which is also assumed if it has no zone. Raises ValueError."""
     timestamp = datetime.fromisoformat(text)
-    return timestamp.astimezone(UTC) if timestamp.tzinfo else timestamp.replace(tzinfo=UTC)
+    try:
+        return timestamp.astimezone(UTC) if timestamp.tzinfo else timestamp.replace(tzinfo=UTC)
+    except OverflowError:
+        raise ValueError(f"{text!r} is out of range") from None
