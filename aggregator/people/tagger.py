@@ -95,8 +95,7 @@ class Tagger:
             tagging = self.tag(story.title, story.body, story.language, story.authors)
         if not story.extra_text:
             return tagging
-        title, extra_text = story.title[:MAX_TEXT_CHARS], story.extra_text[:MAX_TEXT_CHARS]
-        extra, _, _ = self._resolver.resolve(title, extra_text, story.language, story.authors, is_extra=True, year=year)
+        extra = self.find_extra_mentions(story)
         counts = Counter(mention.person for mention in (*tagging.mentions, *extra) if mention.field == "body")
         already_tagged = {person.id for person in tagging.people}
         max_count = max(counts.values(), default=1)
@@ -108,6 +107,20 @@ class Tagger:
                 people.append(TaggedPerson(person_id, person.name, "mention", salience, person.qid))
         people.sort(key=lambda person: -person.salience)
         return replace(tagging, people=tuple(people))
+
+    def find_extra_mentions(self, story: Story) -> tuple[Mention, ...]:
+        """Return the mentions in `story.extra_text`. Their field is "body", but their offsets refer to that text."""
+        if not story.extra_text:
+            return ()
+        year = story.published.year if story.published else None
+        title, extra_text = story.title[:MAX_TEXT_CHARS], story.extra_text[:MAX_TEXT_CHARS]
+        extra, _, _ = self._resolver.resolve(title, extra_text, story.language, story.authors, is_extra=True, year=year)
+        return tuple(mention for mention in extra if mention.field == "body")
+
+
+def may_be_from_extra_text(person: TaggedPerson, story: Story) -> bool:
+    """Whether `Tagger.tag_story` can have given the story this tag without a `Mention`."""
+    return bool(story.extra_text) and person.role == "mention"
 
 
 def tagger(own: Path | None = None) -> Tagger:

@@ -45,6 +45,13 @@ def next_retag_time(index: Index, config: Config, now: datetime) -> datetime | N
     return min((queued.task.not_before or now for queued in list_tasks(index)), default=None)
 
 
+def is_retag_pending(index: Index, config: Config, person_id: str) -> bool:
+    """Whether a change of the project's people may not have reached this person's stored stories yet."""
+    if have_people_changed(index, config):
+        return True
+    return any(person_id in queued.task.people and not queued.task.not_before for queued in list_tasks(index))
+
+
 def queue_people_changes(index: Index, config: Config, now: datetime) -> None:
     """Queue the stories that the changes since the last call concern. Raises BadGazetteer."""
     checksum = _checksum(config.people_file)  # before loading, so that a change in between is noticed next time
@@ -123,6 +130,9 @@ def _facts(gazetteer: Gazetteer, people: Collection[str]) -> set[tuple[str, str]
     facts |= {(_NAME + couple.name, str(couple.people)) for couple in gazetteer.couples}
     for group in gazetteer.groups:
         facts |= {(_NAME + alias.text, f"{format_alias(alias)} {group.members}") for alias in group.aliases}
+    for id, rules in gazetteer.spelling_rules.items():
+        for rule in rules.values():  # the spelling is a subject too, so that an undo finds the stories that it lost
+            facts |= {(_PERSON + id, rule.describe()), (_NAME + rule.text, f"{rule.use} for {id}")}
     return facts
 
 

@@ -65,6 +65,8 @@ def _content_to_hash(gazetteer: Gazetteer) -> Iterator[object]:
     yield sorted(gazetteer.phrases)
     yield sorted(gazetteer.retired), sorted(gazetteer.merged.items()), sorted(gazetteer.rejected)
     yield sorted(gazetteer.met)
+    for slug, rules in sorted(gazetteer.spelling_rules.items()):
+        yield slug, sorted((name, rule.use) for name, rule in rules.items())
 
 
 def _entry_content(slug: str, entry: Entry) -> tuple[object, object]:

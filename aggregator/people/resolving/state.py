@@ -2,12 +2,14 @@
 
 from bisect import bisect_left, insort
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from typing import NamedTuple
 
 from aggregator.happenings.detect import detect_happenings
 from aggregator.model import Field, Mention
+from aggregator.people.gazetteer.spelling_rules import SpellingRules, get_use
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.spelling.language import Rules
@@ -21,6 +23,8 @@ NAMESAKE = "somebody else of that name"
 PART_OF_LONGER_NAME = "part of a longer name"
 INCIDENTAL_BAND = "says who somebody is"
 STRANGERS_NAME = "somebody else's name"
+SWITCHED_OFF = "an editor has switched this spelling off"
+NEEDS_OTHER_SPELLING = "an editor lets this spelling count only with another one"
 
 _NON_PERSON_REASONS = frozenset({NOT_A_PERSON, "a place or an institution", "a place", "a brand", "a work"})
 _CLAIMING_REASONS = _NON_PERSON_REASONS | {NAMESAKE, PART_OF_LONGER_NAME}  # later rules must leave these words alone
@@ -44,6 +48,14 @@ class Rejected:
     candidates: tuple[str, ...] = ()
 
 
+class _FoundMention(NamedTuple):
+    """A mention, with its place in the folded text."""
+
+    mention: Mention
+    hit: NameHit
+    is_anchor: bool
+
+
 class StoryState:
     """The mentions found so far in one story.
 
@@ -57,6 +69,7 @@ class StoryState:
     is_headline: the story has no body.
     year: when it was published, if that is known.
     labelled_ids: the people whose full names are in its URL or category.
+    spelling_rules: as in `Gazetteer`. They hold for every mention, whichever step finds it.
     """
 
     def __init__(
@@ -65,6 +78,7 @@ class StoryState:
         rules: Rules,
         year: int | None = None,
         labelled_ids: frozenset[str] = frozenset(),
+        spelling_rules: Mapping[str, SpellingRules] | None = None,
     ) -> None:
         self.year = year
         self.labelled_ids = labelled_ids
@@ -80,6 +94,8 @@ class StoryState:
         self._ids_by_boundary: defaultdict[tuple[Field, int], set[str]] = defaultdict(set)  # start or end of a mention
         self._stranger_starts: dict[tuple[Field, str], int] = {}  # by field and name
         self._rejected: list[Rejected] = []
+        self._spelling_rules = spelling_rules or {}
+        self._waiting: dict[str, list[_FoundMention]] = {}  # by person id: mentions that need another spelling
 
     def add_mention(
         self,
@@ -90,20 +106,40 @@ class StoryState:
         confidence: float,
         is_anchor: bool = True,
     ) -> None:
-        """Record that the hit refers to the people with these ids."""
+        """Record that the hit refers to the people with these ids, as far as their spelling rules allow."""
         field = passage.field
         start, end = passage.text.span(hit.start, hit.end)
         text = passage.text.original[start:end]
         self.claimed_offsets[field].update(range(hit.start, hit.end))
         for person_id in people:
-            self._mention_starts.append(hit.start)
-            self._mentions.append(Mention(person_id, field, start, end, text, rule, round(confidence, 2)))
-            self._ids_by_boundary[field, hit.start].add(person_id)
-            self._ids_by_boundary[field, hit.end].add(person_id)
-            if is_anchor:
-                self.identified_ids.add(person_id)
-                insort(self._anchor_starts[field, person_id], hit.start)
-                self.used_aliases.setdefault(person_id, set()).add(hit.name)
+            mention = Mention(person_id, field, start, end, text, rule, round(confidence, 2))
+            found = _FoundMention(mention, hit, is_anchor)
+            use = get_use(self._spelling_rules.get(person_id, {}), text)
+            if use == "off":
+                self._reject_mention(mention, SWITCHED_OFF)
+            elif use == "not-alone" and person_id not in self.identified_ids:
+                self._waiting.setdefault(person_id, []).append(found)
+            else:
+                self._accept_mention(found)
+
+    def _accept_mention(self, found: _FoundMention) -> None:
+        """Record a mention. An anchor also admits the mentions that have waited for it."""
+        mention, hit, is_anchor = found
+        person_id, field = mention.person, mention.field
+        self._mention_starts.append(hit.start)
+        self._mentions.append(mention)
+        self._ids_by_boundary[field, hit.start].add(person_id)
+        self._ids_by_boundary[field, hit.end].add(person_id)
+        if is_anchor:
+            self.identified_ids.add(person_id)
+            insort(self._anchor_starts[field, person_id], hit.start)
+            self.used_aliases.setdefault(person_id, set()).add(hit.name)
+            for waiting in self._waiting.pop(person_id, ()):
+                self._accept_mention(waiting)
+
+    def _reject_mention(self, mention: Mention, reason: str) -> None:
+        candidates = (mention.person,)
+        self._rejected.append(Rejected(mention.field, mention.start, mention.end, mention.text, reason, candidates))
 
     def add_rejection(self, passage: StoryPassage, hit: NameHit, reason: str, candidates: Iterable[str] = ()) -> None:
         """Record that the hit refers to none of the candidates."""
@@ -248,12 +284,12 @@ class StoryState:
         mentions = []
         for mention in self._mentions:
             if mention.person in incidental_bands:
-                band = (mention.person,)
-                self._rejected.append(
-                    Rejected(mention.field, mention.start, mention.end, mention.text, INCIDENTAL_BAND, band)
-                )
+                self._reject_mention(mention, INCIDENTAL_BAND)
             else:
                 mentions.append(mention)
+        for waiting in self._waiting.values():
+            for found in waiting:
+                self._reject_mention(found.mention, NEEDS_OTHER_SPELLING)
         return tuple(sorted(mentions, key=_text_order)), tuple(sorted(self._rejected, key=_text_order))
 
 

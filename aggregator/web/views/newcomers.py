@@ -10,7 +10,7 @@ from functools import lru_cache
 from itertools import islice
 
 from aggregator.errors import BadGazetteer, BadInput
-from aggregator.people.gazetteer.changes.operations import Add
+from aggregator.people.gazetteer.changes.operations import Add, Operation
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
@@ -116,9 +116,14 @@ def apply_review(
 
 def add_person(reloader: ContextReloader, person: Add, key: ApiKey) -> LoggedChange:
     """Raises Conflict if the gazetteer refuses the person, and WriteFailed."""
+    return write_change(reloader, person, key, f"Added the person {person.name}")
+
+
+def write_change(reloader: ContextReloader, operation: Operation, key: ApiKey, text: str) -> LoggedChange:
+    """Write an operation to the journal, and the text to the log of changes. Raises Conflict and WriteFailed."""
     with _journal_errors():
-        entry = Journal(reloader.current.config.people_file).write(person, f"by {key.name}")
-    return _log_entry(reloader, entry, key, f"Added the person {person.name}")
+        entry = Journal(reloader.current.config.people_file).write(operation, f"by {key.name}")
+    return _log_entry(reloader, entry, key, text)
 
 
 @contextmanager
