@@ -62,9 +62,14 @@ class MessageHistory:
         self._history.wait(DAY_MINUTES)
 
     def preview(self, ago: int = 1, *, again: bool = False) -> None:
-        """`aggregator digest`."""
-        self._next_service().get_digest(self._day(ago), None, force=again)
+        """`aggregator digest`. It may be empty only if other digests have the day's posts."""
+        day = self._day(ago)
+        edition = self._next_service().get_digest(day, None, force=again).edition
         self._note_files()
+        if edition.is_empty:
+            written = "".join(path.read_text(encoding="utf-8") for path in self._stored_digests())
+            missing = [post.news for post in self._due if post.published.date() == day and post.news not in written]
+            assert not missing, f"the digest of {day} stays empty without {missing}"
 
     def rebuild(self, ago: int = 1) -> None:
         self.preview(ago, again=True)
@@ -110,8 +115,7 @@ class MessageHistory:
         for post in self._due:
             assert post.news in self._alerts, f"{post.news!r} is in no alert after: {steps}"
             count = sum(post.news in digest for digest in digests)
-            is_told = count or ("rewrite" in post.changes and any(post.urls[-1] in digest for digest in digests))
-            assert is_told, f"{post.news!r} is in no digest that went out after: {steps}"
+            assert count, f"{post.news!r} is in no digest that went out after: {steps}"
             assert count == 1 or self._may_repeat, f"{post.news!r} is in {count} digests after: {steps}"
 
     def _new_post(self, url: str = "") -> Post:
@@ -120,12 +124,11 @@ class MessageHistory:
         return post
 
     def _rewrite(self, post: Post) -> None:
-        """The outlet counts the new text as another post. A digest tells a URL once, so only alerts must have it."""
+        """The outlet counts the new text as another post."""
         self._outlet.delete(post)
         successor = self._new_post(post.urls[-1])
         successor.news = successor.title = f"{EVENTS[post.number].who} dies at 81"
         successor.updated, successor.published = successor.published, post.published
-        successor.changes.add("rewrite")
 
     def _crawl(self) -> None:
         self._history.wait(20)
@@ -147,10 +150,13 @@ class MessageHistory:
         return max(datetime.now(UTC) - timedelta(days=ago), START).date()
 
     def _note_files(self) -> None:
-        for path in self._folder.glob("*/written/*/*.json"):
+        for path in self._stored_digests():
             if json.loads(text := path.read_text(encoding="utf-8"))["edition"]["events"]:
                 self._first_files.setdefault(path.stem, text)
 
+    def _stored_digests(self) -> list[Path]:
+        return sorted(self._folder.glob("*/written/*/*.json"))
+
     def _sent_digests(self) -> list[str]:
-        path: Path = self._inbox / "digest.jsonl"
+        path = self._inbox / "digest.jsonl"
         return path.read_text(encoding="utf-8").splitlines() if path.exists() else []
