@@ -1,4 +1,4 @@
-"""Whether the owner of a mail address lets users of the web pages add it to watches."""
+"""Whether the owner of a mail address lets users of the web pages add it to watches and to the digest."""
 
 import hmac
 import secrets
@@ -22,13 +22,13 @@ MAX_REQUESTS = 3  # mails to one address, in all
 REQUEST_INTERVAL = timedelta(days=1)
 Answer = Literal["not asked", "asked", "confirmed", "declined"]
 _REQUEST = """\
-The user "{user}" of {service} wants to send news alerts to {address}.
+The user "{user}" of {service} wants to send news alerts or the daily digest to {address}.
 
 To receive them, open this link and choose "Confirm":
 
 {url}
 
-If you don't want them, ignore this mail. You get no alerts then, and this request at most three times.
+If you don't want them, ignore this mail. You will get no news, and we will ask at most three times.
 """
 
 

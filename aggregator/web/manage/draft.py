@@ -13,7 +13,6 @@ from aggregator.digest.outlets import outlet_name
 from aggregator.digest.sections import display_title
 from aggregator.digest.updates import update_edition
 from aggregator.service.context import AppContext
-from aggregator.watch.digests import digest_channels
 from aggregator.watch.drafts import open_days
 from aggregator.web.html.editions import DIGEST_TTL_S
 from aggregator.web.requests.dependencies import digest_service
@@ -78,7 +77,7 @@ def describe_draft(context: AppContext, day: date) -> DigestDraft:
     index, edition = context.index, load_draft(context, day)
     edits = load_edits(index, day) or DigestEdits()
     dropped = [story for story in index.get(edits.dropped) if story and not story.is_withdrawn]
-    channels = digest_channels(context.config)
+    channels = digest_service(context).recipients(day)
     return DigestDraft(
         edition=edition,
         edits=edits,

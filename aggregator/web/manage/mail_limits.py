@@ -11,8 +11,8 @@ from aggregator.errors import BadInput
 from aggregator.service.context import AppContext
 from aggregator.store.entries import StoreEntry, update_entry
 from aggregator.watch import Watch
-from aggregator.watch.digests import digest_channels
 from aggregator.web.requests.api_keys import ApiKey
+from aggregator.web.requests.dependencies import digest_service
 
 KIND = "allowance"  # of the entries in the key-value store
 DAILY_LIMIT = 20  # of each kind of message, for one key
@@ -39,7 +39,7 @@ def with_unconfirmed(context: AppContext, watch: Watch, stored: Watch | None) ->
     waiting = [channel for channel in others if get_answer(context.index, context.config, channel) != "confirmed"]
     for channel in waiting:
         if stored is None or channel.text not in stored.channels:
-            _require_web_address(context, channel)
+            require_web_address(context, channel)
     return replace(watch, unconfirmed=tuple(channel.text for channel in waiting))
 
 
@@ -48,7 +48,7 @@ def ask_recipients(context: AppContext, key: ApiKey, watch: Watch) -> Iterator[s
     for channel in watch.parsed_channels:
         if channel.text in watch.unconfirmed:
             try:
-                _ask(context, key, channel)
+                ask_once(context, key, channel)
             except BadInput as error:
                 yield str(error)
 
@@ -56,13 +56,18 @@ def ask_recipients(context: AppContext, key: ApiKey, watch: Watch) -> Iterator[s
 def allow_test_mail(context: AppContext, key: ApiKey, channel: Channel) -> None:
     """Count a test of the digest. Raises BadInput if it may not be sent; a new address is then asked to confirm."""
     answer = get_answer(context.index, context.config, channel)
-    if answer == "confirmed" or channel in digest_channels(context.config):
+    if answer == "confirmed" or channel in digest_service(context).recipients(context.now().day("today")):
         count_messages(context, key, "test messages", 1)
         return
     if answer == "declined":
         raise BadInput(f"{channel.label} has unsubscribed")
     _ask(context, key, channel, again=True)
     raise BadInput(f"{channel.label} got a mail with a link, and must confirm there first")
+
+
+def ask_once(context: AppContext, key: ApiKey, channel: Channel) -> None:
+    """Send a confirmation mail to an address that has never had one. Raises BadInput."""
+    _ask(context, key, channel)
 
 
 def ask_again(context: AppContext, key: ApiKey, channel: Channel) -> None:
@@ -76,7 +81,7 @@ def _ask(context: AppContext, key: ApiKey, channel: Channel, *, again: bool = Fa
     is_new = get_answer(context.index, context.config, channel) == "not asked"
     if not is_new and not (again and may_ask_again(context.index, channel, context.now().now)):
         return
-    _require_web_address(context, channel)
+    require_web_address(context, channel)
     try:
         count_messages(context, key, "confirmation mails", 1)
         ask_for_consent(context.index, context.config, channel, key.name, context.now().now)
@@ -84,7 +89,8 @@ def _ask(context: AppContext, key: ApiKey, channel: Channel, *, again: bool = Fa
         raise BadInput(f"the confirmation mail was not sent to {channel.label}: {error}") from None
 
 
-def _require_web_address(context: AppContext, channel: Channel) -> None:
+def require_web_address(context: AppContext, channel: Channel) -> None:
+    """Raise BadInput if the address can't be sent a link to confirm."""
     if not context.config.web_address:
         raise BadInput(
             f"{channel.label} must confirm through a link, but this server doesn't know its own address; "

@@ -8,9 +8,9 @@ from aggregator.channels.consent import OPERATOR_SERIES, MailConsent, find_conse
 from aggregator.channels.subscriptions import MailSubscription, find_subscription, set_active
 from aggregator.service.context import AppContext
 from aggregator.watch import list_watches
-from aggregator.watch.recipients import confirm_address
+from aggregator.watch.recipients import confirm_address, start_digest
 from aggregator.web.manage.layout import render_private_page
-from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.requests.dependencies import CurrentContext, digest_service
 from aggregator.web.requests.forms import Form
 from aggregator.web.views.lookup import ResourceNotFound
 
@@ -45,10 +45,13 @@ def subscription_page(subscription: LinkedSubscription, context: CurrentContext)
 @router.post("/unsubscribe/{key}/{secret}")
 def change_subscription(subscription: LinkedSubscription, context: CurrentContext, form: Form) -> Response:
     """Unsubscribe, or undo that. Mail providers call this too (RFC 8058), so it has no cookie and no redirect."""
-    changed = set_active(context.index, subscription, is_active=form["action"] == "subscribe")
+    is_active = form["action"] == "subscribe"
+    if is_active and not subscription.is_active and subscription.series == "digest":
+        start_digest(digest_service(context), subscription.address, has_returned=True)
+    changed = set_active(context.index, subscription, is_active)
     if changed.series not in OPERATOR_SERIES:
         if changed.is_active:
-            confirm_address(context.index, changed.address)
+            _confirm(context, changed.address)
         else:  # or its owner could delete the watch and add it again
             set_answer(context.index, changed.address, "declined")
     return _render_subscription(context, changed)
@@ -62,12 +65,18 @@ def consent_page(consent: LinkedConsent, context: CurrentContext) -> Response:
 
 @router.post("/confirm/{key}/{secret}")
 def change_consent(consent: LinkedConsent, context: CurrentContext, form: Form) -> Response:
-    """Let users add the address to watches, or stop that."""
+    """Let users add the address to watches and to the digest, or stop that."""
     if form["action"] == "confirm":
-        consent = confirm_address(context.index, consent.address)
+        consent = _confirm(context, consent.address)
     elif form["action"] == "decline":
         consent = set_answer(context.index, consent.address, "declined")
     return render_private_page("confirm", context, None, consent=consent)
+
+
+def _confirm(context: AppContext, address: str) -> MailConsent:
+    consent = confirm_address(context.index, address)
+    start_digest(digest_service(context), address)
+    return consent
 
 
 def _render_subscription(context: AppContext, subscription: MailSubscription) -> Response:
