@@ -29,7 +29,7 @@ def _shorten(text: str, phrases: Collection[str], max_chars: int) -> str:
     longest_first = sorted(phrases, key=len, reverse=True)
     patterns = [rf"\S*{re.escape(phrase)}\S*" for phrase in longest_first]
     first, *others = re.findall("|".join([*patterns, r"\S+"]), text, re.IGNORECASE)
-    short = first
+    short: str = first
     for part in others:
         if len(f"{short} {part}…") > max_chars:
             return f"{short.rstrip(',;:')}…"
