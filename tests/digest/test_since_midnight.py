@@ -1,6 +1,7 @@
 """The headlines of major news that broke after a digest's day."""
 
 from dataclasses import replace
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -57,6 +58,12 @@ def test_an_older_event_with_new_major_news_is_listed(index: Index) -> None:
     first = make_report("quay", "Tavian Brightwater is seen at the harbour", NOON - 2 * DAY)
     store_as_event(index, first, make_report("port", ARREST, NIGHT))
     assert list_titles(compose_digest(index)) == [ARREST]
+
+
+def test_a_story_with_only_a_date_counts_from_local_midnight(index: Index) -> None:
+    clock = replace(UTC_CLOCK, zone=ZoneInfo("America/New_York"))
+    arrest = make_report("port", ARREST, clock.now, published=NOON + 12 * HOUR, published_precision="day")
+    assert list_titles(compose_digest(index, arrest, clock=clock)) == [ARREST]
 
 
 def test_the_digest_of_a_person_has_no_news_about_others(index: Index) -> None:
