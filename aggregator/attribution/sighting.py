@@ -57,7 +57,8 @@ class OutletFinder:
         # "Telegraph" alone means The Telegraph, but not within "Grimwold Telegraph".
         unambiguous = [sighting for sighting in known if not sighting.need]
         ambiguous = [sighting for sighting in known if sighting.need]
-        distinct = _drop_overlaps((*unambiguous, *unlisted, *ambiguous))
+        stations = islice(self._find_stations(passage), MAX_SIGHTINGS)
+        distinct = _drop_overlaps((*stations, *unambiguous, *unlisted, *ambiguous))
         return tuple(sorted(distinct, key=lambda sighting: sighting.start)[:MAX_SIGHTINGS])
 
     def _from_hit(self, passage: Passage, hit: NameHit) -> Sighting | None:
@@ -70,6 +71,15 @@ class OutletFinder:
         if before_exclamation_mark and _has_exclamation_mark(spellings):
             end += 1
         return Sighting(outlet, start, end, need)
+
+    def _find_stations(self, passage: Passage) -> Iterator[Sighting]:
+        """Yield the local stations in the text, whose names would otherwise be taken for those of their networks."""
+        if not any(network in passage.original for network in names.NETWORKS):  # much faster than the pattern
+            return
+        for match in names.LOCAL_STATION.finditer(passage.original):
+            outlet_id = self._outlets.find_id(match[0])
+            outlet = self._outlets.entries[outlet_id] if outlet_id else Outlet("", match[0], kind="broadcaster")
+            yield Sighting(outlet, *match.span())
 
     def _find_domains(self, passage: Passage) -> Iterator[Sighting]:
         """Domain names in the text. Each belongs to a known outlet, or is itself the name of an unlisted one."""

@@ -1,5 +1,7 @@
 import pickle
 
+import pytest
+
 from aggregator.attribution import Attributor
 from aggregator.model import Attribution
 
@@ -182,3 +184,25 @@ def test_a_network_that_only_airs_or_takes_part_in_something_is_not_credited(att
 def test_an_outlet_is_credited_through_its_journalist(attributor: Attributor) -> None:
     text = "Otto Vane spoke with Mara Quill of Sports Illustrated and said he will retire."
     assert find_credits(attributor, text) == [("Sports Illustrated", "named_person")]
+
+
+@pytest.mark.parametrize(
+    "station", ["NBC Bay Area", "NBC Chicago", "ABC7", "ABC 13", "Fox 5 Atlanta", "CBS News Miami"]
+)
+def test_a_local_station_is_credited_under_its_own_name(attributor: Attributor, station: str) -> None:
+    assert find_credits(attributor, f"Otto Vane broke a wrist, according to {station}.") == [(station, "outlet_itself")]
+
+
+def test_what_somebody_told_an_affiliate_is_no_credit_of_its_network(attributor: Attributor) -> None:
+    assert not find_credits(attributor, "Otto Vane told CNN affiliate KZZQ that he is well.")
+
+
+def test_a_number_of_days_after_a_network_is_no_channel(attributor: Attributor) -> None:
+    credits = find_credits(attributor, "Otto Vane told NBC 10 days ago that he is well.")
+    assert "NBC 10" not in dict(credits)
+
+
+def test_the_site_of_a_local_station_is_not_its_networks(attributor: Attributor) -> None:
+    outlet = attributor.outlets.find_by_url("https://www.nbclosangeles.com/news/a-wrist")
+    assert outlet
+    assert outlet.name == "NBC Los Angeles"

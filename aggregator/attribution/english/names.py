@@ -60,6 +60,15 @@ UNLISTED = re.compile(
 CALL_SIGN = re.compile(r"[KW](?<!\w.)[A-Z]{3}(?:-(?:TV|FM))?\b")
 """The call sign of a station in the United States."""
 
+NETWORKS = ("ABC", "CBS", "CTV", "NBC", "Fox", "FOX")
+_PLACE = rf"(?:{one_from('places of local stations')}(?![\w-]))"
+_CHANNEL = r"[ -]?\d\d?(?![\w/%]|[.,:]\d|[ -](?i:(?:minute|hour|day|week|month|year|time)s?|[ap]\.?m)\b)"
+
+LOCAL_STATION = re.compile(
+    rf"\b(?:{either(*NETWORKS)}(?:{_CHANNEL}(?: {_PLACE})?| {_PLACE})|(?:CBS|CTV) News {_PLACE})"
+)
+"""A station that is named after its network, but has a newsroom of its own: "NBC Chicago", "Fox 5 Atlanta"."""
+
 DOMAIN_NAME = re.compile(r"(?<![\w@/.-])\w[\w-]*$")
 
 DOMAIN_END = re.compile(r"\.(?:com|co\.uk|com\.au|net|org|tv|ie)\b(?!/)")
