@@ -2,6 +2,7 @@
 
 import re
 from itertools import islice
+from typing import cast
 
 from lxml import etree, html
 
@@ -12,6 +13,9 @@ CODE_END = {"<!--": "-->", "<script": "</script", "<style": "</style"}
 INVISIBLE_TAGS = ("script", "style", "noscript", "svg", "template", "iframe")
 HEAD_TAGS = frozenset({"base", "link", "meta", "noscript", "script", "style", "template", "title"})
 FRAME_TAGS = ("aside", "button", "dialog", "fieldset", "footer", "label", "menu", "nav")
+POPOVERS = etree.XPath("body/descendant::*/@popover/parent::*")
+# With another value, the attribute is a script's: it holds the text of a tooltip for a visible element.
+POPOVER_STATES = frozenset({"", "auto", "hint", "manual", "popover"})
 MIN_NOSCRIPT_PARAGRAPHS = 3  # a <noscript> with fewer only asks to enable JavaScript
 MIN_PREFORMATTED_SHARE = 0.5  # of the text is in one <pre> on an e-mail, a print view or a wire story
 MAX_FRAME_SHARE = 0.5  # of the text; on 1,473 real pages, no closed frame with a headline holds more than .42
@@ -56,6 +60,9 @@ def remove_invisible(tree: html.HtmlElement) -> None:
     for template in tree.iter("template"):
         if template.get("shadowrootmode") is not None:
             template.tag = "div"  # browsers render a declarative shadow root
+    for popover in cast(list[html.HtmlElement], POPOVERS(tree)):
+        if popover.get("popover", "").lower() in POPOVER_STATES and popover.find(".//h1") is None:
+            popover.drop_tree()
     etree.strip_elements(tree, *INVISIBLE_TAGS, with_tail=False)
 
 
@@ -83,6 +90,8 @@ def repair_unclosed_frames(tree: html.HtmlElement) -> None:
     for frame, chars in long_frames.items():
         has_most_paragraphs = chars > MAX_FRAME_SHARE * page_chars
         if has_most_paragraphs and len(frame.text_content()) > MAX_FRAME_SHARE * len(tree.text_content()):
+            if frame.tag == "aside":
+                frame.set("role", "complementary")  # it may still turn out to be a long list of teasers
             frame.tag = "div"
 
 

@@ -87,3 +87,41 @@ def test_the_fallbacks_of_trafilatura_are_enabled() -> None:
     story = "".join(f"<div>{paragraph}</div>" for paragraph in PARAGRAPHS)
     markup = f"<title>{TITLE}</title><h1>{TITLE}</h1><article><p>{promotion}</p></article><nav>{story}</nav>"
     assert PARAGRAPHS[1] in extract_story(markup).body
+
+
+SUMMARY = "The mayor opened another bridge in the rain, and promised that a ferry would follow before the summer. " * 5
+TEASER_LAYOUTS = (
+    "<div><h3><a href='/news/{number}'>The mayor opens bridge {number}</a></h3><div>Nov 23</div><p>{summary}</p></div>",
+    "<div><a href='/news/{number}'>The mayor opens bridge {number}</a><p>{summary}</p></div>",
+    "<div><h4>The mayor opens bridge {number}</h4><p>{summary}</p><a href='/news/{number}'>Read more</a></div>",
+)
+
+
+def make_teasers(layout: str) -> str:
+    return "".join(layout.format(number=number, summary=f"Bridge {number}: {SUMMARY}") for number in range(9))
+
+
+@pytest.mark.parametrize("layout", TEASER_LAYOUTS)
+@pytest.mark.parametrize("box", ["<div id='sidebar'>{}</div>", "<aside>{}</aside>", "<div class='related'>{}</div>"])
+def test_a_sidebar_of_teasers_is_not_the_body_even_if_it_is_longer(box: str, layout: str) -> None:
+    markup = f"<body><div><div><h1>{TITLE}</h1>{BODY}</div>{box.format(make_teasers(layout))}</div></body>"
+    assert extract_story(markup).body == "\n\n".join(PARAGRAPHS)
+
+
+def test_a_list_story_without_other_text_stays_although_its_class_names_a_sidebar() -> None:
+    markup = f"<body><h1>{TITLE}</h1><div class='with-sidebar'>{make_teasers(TEASER_LAYOUTS[0])}</div></body>"
+    assert "Bridge 8" in extract_story(markup).body
+
+
+def test_a_story_with_links_between_its_paragraphs_stays_although_its_class_names_a_sidebar() -> None:
+    link = "<p><a href='/news/1'>The mayor opens a bridge</a></p>"
+    text = link.join(f"<p>{paragraph}</p>" for paragraph in PARAGRAPHS)
+    lead = f"<p>{SUMMARY[: len(SUMMARY) * 2 // 5]}</p>"
+    markup = f"<body><header><h1>{TITLE}</h1>{lead}</header><div class='with-sidebar'>{text}</div></body>"
+    assert PARAGRAPHS[-1] in extract_story(markup).body
+
+
+def test_the_entries_of_a_live_blog_are_no_teasers() -> None:
+    entries = make_teasers("<div><h3>Bridge {number} opens</h3><p>{summary}</p><a href='/share'>Share link</a></div>")
+    markup = f"<body><div><h1>{TITLE}</h1>{BODY}</div><div class='with-sidebar'>{entries}</div></body>"
+    assert "Bridge 8" in extract_story(markup).body
