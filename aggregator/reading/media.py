@@ -36,6 +36,8 @@ GENERIC_IMAGE_URL = re.compile(
     r"/(?:og|social|facebook|twitter)[-_](?:share|image|img|card|preview)\.\w{3,4}$|^https?://[^/]*/?$|\.svg$|gravatar\.com/",
     re.I,
 )
+# An emoji that WordPress, Facebook, Twitter or a forum has replaced with a small image.
+EMOJI_URL = re.compile(r"/(?:tw)?emoji(?:s|one|\.php|@[\w.]+)?/|/(?:smilies|wpcom-smileys)/", re.I)
 # In the class or the link of a small image beside the text.
 DECORATION_HINT = re.compile(r"avatar|author|logo|icon|emoji|pixel|badge|rounded-(?:full|circle)", re.I)
 IMAGE_FILE = re.compile(r"(?:^|(?<=\())['\"]?([^\s'\"()]+\.(?:jpe?g|png|webp|avif)(?:\?[^\s'\"()]*)?)")
@@ -83,8 +85,9 @@ def extract_media(reading: Reading, lines: Collection[str]) -> tuple[Media, ...]
 
 
 def is_story_image(url: str) -> bool:
-    """Whether an image may belong to the story, and is not the site's logo or default image."""
-    return not GENERIC_IMAGE_URL.search(url.partition("?")[0])
+    """Whether an image may belong to the story, and is not the site's logo, its default image or an emoji."""
+    path = url.partition("?")[0]
+    return not GENERIC_IMAGE_URL.search(path) and not EMOJI_URL.search(path)
 
 
 def split_caption(figure: html.HtmlElement) -> tuple[str, str]:
@@ -184,7 +187,7 @@ def _media_in_figure(figure: html.HtmlElement, base: str) -> Iterator[Media]:
         url = join_url(base, _source_url(element))
         is_other_embed = element.tag == "embed" and not VIDEO_PLAYER_URL.search(url)
         is_logo = element is figure and not is_story_image(url)  # inside a figure, even an SVG is the story's
-        if 0 < len(url) <= MAX_URL_CHARS and not is_other_embed and not is_logo:
+        if 0 < len(url) <= MAX_URL_CHARS and not is_other_embed and not is_logo and not EMOJI_URL.search(url):
             kind: MediaKind = "image" if element.tag in ("img", "amp-img") else "video"
             yield Media(kind, url, caption, credit)
 

@@ -177,3 +177,38 @@ def test_a_notice_that_is_removed_from_the_body_is_still_recorded() -> None:
 def test_an_invalid_language_code_falls_back_to_the_next_declaration(declared: str) -> None:
     markup = make_article(head="<meta property='og:locale' content='ga_IE'>", language=declared)
     assert extract_story(markup).language == "ga"
+
+
+@pytest.mark.parametrize(
+    ("head", "expected"),
+    [
+        (
+            "<meta name='copyright' content='Lantern Holdings'><meta property='og:site_name' content='Lantern'>",
+            "Lantern",
+        ),
+        ("<meta name='application-name' content='Our app'><meta property='og:site_name' content='Lantern'>", "Lantern"),
+        (
+            "<meta name='publisher' content='© 2026 Lantern Holdings'><meta name='application-name' content='Lantern'>",
+            "Lantern",
+        ),
+        ("<meta name='dc.publisher' content='Lantern Holdings. All rights reserved.'>", None),
+        ("<meta name='copyright' content='Lantern Holdings'>", None),
+        ("<meta property='og:site_name' content='Lantern©'>", "Lantern©"),
+    ],
+)
+def test_the_publisher_is_the_name_of_the_site_and_no_copyright_notice(head: str, expected: str | None) -> None:
+    assert extract_story(f"<html><head>{head}</head><body><h1>{TITLE}</h1>{BODY}</body></html>").publisher == expected
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Odalys Merrowick<span popover='hint'>Singer, 41</span>",
+        "<button popovertarget='card'>Odalys Merrowick</button><span id='card' popover>Singer, 41</span>",
+        f"Odalys Merrowick<span popover='auto'>{'She was once a baker. ' * 20}</span>",
+        "<span popover='Singer, 41'>Odalys Merrowick</span>",
+    ],
+)
+def test_a_popover_is_no_part_of_the_sentence(name: str) -> None:
+    story = extract_story(make_article(f"{BODY}<p>The captain says that {name} has paid for the mooring.</p>"))
+    assert story.body.endswith("The captain says that Odalys Merrowick has paid for the mooring.")

@@ -198,3 +198,10 @@ def test_the_image_of_a_story_without_p_tags_is_found() -> None:
 def test_an_svg_is_kept_only_inside_a_figure() -> None:
     assert [item.url for item in find_media(FIGURE.replace("jpg", "svg"))] == [f"{SITE_URL}/sail.svg"]
     assert find_media("<img src='/sail.svg'>") == ()
+
+
+@pytest.mark.parametrize("path", ["images/core/emoji/16.0.1/72x72/2764.png", "wp-includes/images/smilies/wink.gif"])
+def test_an_emoji_is_not_the_picture_of_a_story(path: str) -> None:
+    head = f"<meta property='og:image' content='{SITE_URL}/{path}'>"
+    images = f"<p><img src='/{path}' class='wp-smiley'></p><p><img src='{SITE_URL}/sail.jpg'></p>"
+    assert extract_story(make_article(head=head, before=images)).image == f"{SITE_URL}/sail.jpg"

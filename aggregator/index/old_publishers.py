@@ -1,0 +1,16 @@
+"""Removes the copyright notices that earlier versions stored as the name of a story's outlet.
+
+Both backends pass every story that they read through `without_copyright_notice`, so that nothing shows such a name.
+"""
+
+from dataclasses import replace
+
+from aggregator.model import Story
+from aggregator.text.outlet_names import is_copyright_notice
+
+
+def without_copyright_notice(story: Story) -> Story:
+    """Return the story without a publisher if that is a copyright notice, otherwise the same object."""
+    if story.publisher and is_copyright_notice(story.publisher):
+        return replace(story, publisher=None)
+    return story
