@@ -15,10 +15,12 @@ from aggregator.errors import BadInput, BadSetting, IndexBehind
 from aggregator.index import Index, IndexResponse, Search
 from aggregator.index.maintenance import upgrade_fulltext
 from aggregator.index.retag_queue import UPGRADE, QueuedTask, RetagTask, list_tasks, queue_version_change, save_progress
-from aggregator.model import Story
+from aggregator.model import FIRST_YEAR, LAST_YEAR, Story
 from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
+from aggregator.query.nodes import Between, any_of
+from aggregator.query.visibility import including_hidden
 from aggregator.revisions.merge import restore_summary
 from aggregator.schedule.people_changes import have_people_changed, queue_people_changes
 from aggregator.schedule.work.maintenance import JobFunction
@@ -77,6 +79,7 @@ class QueueRetagger:
         if queued.entry.key == UPGRADE:
             if queued.task.after is None:
                 mute_checked_stories(self._index, now)
+                self._remove_placeholder_dates()
             mute_events(self._index, self._config, changed, now)
             restored = [story for hit in page.hits if (story := restore_summary(hit.story)) is not hit.story]
             self._index.put([self._reanalyser.analyse_new_text(story) for story in restored])
@@ -84,6 +87,16 @@ class QueueRetagger:
         self.stats += RetagStats(len(page.hits), self._index.retag(changed) if changed else 0)
         save_progress(self._index, queued, page.next)
         return page.next is not None or self._next_task(now) is not None
+
+    def _remove_placeholder_dates(self) -> None:
+        """Write the stories again that an earlier release indexed under a date such as the year 1.
+
+        `Story` drops such a date when it is read, but searches use the indexed one.
+        """
+        too_early = Between(None, datetime(FIRST_YEAR, 1, 1, tzinfo=UTC))
+        too_late = Between(datetime(LAST_YEAR + 1, 1, 1, tzinfo=UTC), None)
+        for story in list(self._index.scan(including_hidden(any_of([too_early, too_late])))):
+            self._index.update(story.id, lambda stored: stored)
 
     def _free_false_duplicates(self, duplicates: Sequence[Story], now: datetime) -> None:
         """The next `refresh` groups them again."""
