@@ -90,3 +90,13 @@ def test_quiet_hours_end_at_local_time_after_a_daylight_saving_change() -> None:
 def test_invalid_quiet_hours_are_rejected_with_an_example(text: str) -> None:
     with pytest.raises(ValueError, match="use a value such as"):
         QuietHours.parse(text)
+
+
+@pytest.mark.parametrize("cron", ["15,45 0-23 * * *", "*/10 * * * *", "30 1 * * *", "0 1,2 * * *"])
+@pytest.mark.parametrize(("zone", "day"), [("Europe/London", "2027-10-31"), ("America/New_York", "2027-11-07")])
+def test_the_next_run_and_the_end_of_quiet_hours_are_never_past_in_the_repeated_hour(cron, zone, day):
+    midnight = datetime.fromisoformat(day).replace(tzinfo=ZoneInfo(zone)).astimezone(UTC)
+    for minutes in range(0, 240, 5):
+        now = midnight + timedelta(minutes=minutes)
+        assert Recurrence.parse(cron).next_after(now, ZoneInfo(zone)) > now
+        assert QuietHours.parse("23-01:30").postpone(now, ZoneInfo(zone)) >= now
