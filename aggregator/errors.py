@@ -3,6 +3,7 @@
 import re
 
 NOT_REQUESTED = 0  # in place of an HTTP status: the page was skipped because its site had blocked other requests
+MAX_MESSAGE_CHARS = 500  # of an unexpected error, which may quote a whole page
 REDIRECT_STATUSES = (301, 302, 303, 307, 308)
 BLOCKED_STATUSES = frozenset({NOT_REQUESTED, 401, 402, 403, 451})  # of pages that crawlers may not read
 # A user name may contain "@", and a password also "/" if it wasn't escaped. "USER:PASSWORD" is our own example.
@@ -63,3 +64,10 @@ class ForbiddenAddress(AggregatorError):
 
 class BadInput(AggregatorError):
     """A file, a line or an option that cannot be read."""
+
+
+def describe_error(error: BaseException) -> str:
+    """Return the message of one of our errors. For any other, return its type and message, without URL passwords."""
+    if isinstance(error, AggregatorError):
+        return str(error)
+    return hide_url_passwords(f"{type(error).__name__}: {str(error)[:MAX_MESSAGE_CHARS]}")

@@ -6,6 +6,9 @@ ARCHIVE_DAYS = 0  # Days to keep fetched pages after they were indexed. 0 keeps 
 # `aggregator init` turns it on.
 ARCHIVE_PACKING = False
 INDEX_MONTHS = 0  # Months to keep a story after it was published and last fetched. 0 keeps it forever.
-# Where to report site incidents: `mail:ada@example.org` (through `MAIL_SERVER`), or `file:DIR` to append to
+# Where to report incidents and outages: `mail:ada@example.org` (through `MAIL_SERVER`), or `file:DIR` to append to
 # `health.jsonl`. If empty, no notifications are sent.
 HEALTH_CHANNEL = ""
+# A URL that is requested every few minutes while scheduled work succeeds, for a service such as Healthchecks.io that
+# alerts you when the requests stop. Prefer the environment variable to this file, because the URL is a secret.
+HEARTBEAT_URL = ""

@@ -13,7 +13,7 @@ log = logging.getLogger(__name__)
 
 # A name this similar to a setting is a typo: ARCHIVE scores 0.78 against ARCHIVE_DIR, WEB_PORT 0.75 against WEB_RATE.
 MIN_SIMILARITY = 0.77
-SETTINGS_WITH_PASSWORDS = {"BROKER", "PROXY"}
+SETTINGS_WITH_PASSWORDS = {"BROKER", "HEARTBEAT_URL", "PROXY"}
 SIMILAR_SCRAPY_SETTINGS = {  # valid Scrapy settings that look like typos of ours
     "AUTOTHROTTLE_DEBUG",
     "DOWNLOAD_DELAY_JITTER",
@@ -22,7 +22,11 @@ SIMILAR_SCRAPY_SETTINGS = {  # valid Scrapy settings that look like typos of our
     "MAIL_PASS",
     "NEWSPIDER_MODULE",
 }
-EXAMPLE_URLS = {"PROXY": "http://proxy.example:3128", "WEB_ADDRESS": "https://news.example"}
+EXAMPLE_URLS = {
+    "HEARTBEAT_URL": "https://monitor.example/ping/TOKEN",
+    "PROXY": "http://proxy.example:3128",
+    "WEB_ADDRESS": "https://news.example",
+}
 MESSAGES = {  # by pydantic's error type
     "int_parsing": "expected a whole number without a unit",
     "int_from_float": "expected a whole number",

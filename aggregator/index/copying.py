@@ -17,12 +17,14 @@ from aggregator.query.nodes import Exact
 from aggregator.query.visibility import ALL_STORED, including_hidden
 from aggregator.revisions.corrections import join_corrections
 from aggregator.store.lease import KIND as LEASE_KIND
+from aggregator.store.lease import SCHEDULER_KIND
 
 BATCH_SIZE = 500
 WRITER_THREADS = 2  # one prepares a batch while the server processes the other's
 
 _UNFINISHED_COPY = "copy"  # kind of the entry that names the source while the target is being filled
-INTERNAL_KINDS = (_UNFINISHED_COPY, LEASE_KIND, CACHE_MARKER)  # entries that only make sense in their own index
+# These entries only make sense in their own index.
+INTERNAL_KINDS = (_UNFINISHED_COPY, LEASE_KIND, SCHEDULER_KIND, CACHE_MARKER)
 
 T = TypeVar("T")
 

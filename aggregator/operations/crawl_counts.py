@@ -60,7 +60,7 @@ class CrawlCounts:
     discovery_failed: Counter[str] = field(default_factory=Counter)
     pause_s: float | None = None  # the maximum wait for the next crawl, set if this one missed stories
     has_same_source: bool = False  # a source that listed stories before is unchanged
-    held: str = ""  # describes the other process that was crawling the site, so that this crawl skipped it
+    held: str = ""  # why this crawl skipped the site; usually, another process was crawling it
     scripted: int = 0
     headline_outcomes: Counter[str] = field(default_factory=Counter, compare=False)
     posts: int = 0

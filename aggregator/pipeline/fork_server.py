@@ -4,7 +4,8 @@ Usage: python -m aggregator.pipeline.fork_server PEOPLE_FILE [MODULE…], with a
 the scheduler sends another socket and an output file. The server forks a supervisor, which forks the job. Over that
 socket, the supervisor receives the arguments and then signal numbers, and sends the exit status, as lines of JSON.
 
-The server imports nothing from the project, so each job sees the current settings, pipelines and spiders.
+The server imports nothing from the project, so each job sees the current settings, pipelines and spiders. If a job
+must not use the current settings, a snapshot of the scheduler's comes before its arguments.
 """
 
 import json
@@ -18,9 +19,10 @@ from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 from threading import Thread
-from typing import BinaryIO, NoReturn
+from typing import Any, BinaryIO, NoReturn
 
 from aggregator.config import Config
+from aggregator.config.snapshot import use_snapshot
 from aggregator.errors import AggregatorError
 from aggregator.imports import fast_imports
 from aggregator.parent_exit import adopt_orphans, reap_process_group, signal_on_parent_exit
@@ -29,6 +31,7 @@ from aggregator.people.tagger import tagger
 from aggregator.pipeline.reuse import code_signature
 from aggregator.pipeline.workers.pool import fork_workers
 from aggregator.pipeline.workers.warm_up import warm_up, warm_up_rare_cases
+from aggregator.schedule.job import SCHEDULER_VARIABLE
 
 PRELOADED = (  # what a job would spend most time importing; none of them installs Twisted's reactor
     "aggregator.cli.crawling.crawl",
@@ -48,7 +51,11 @@ PRELOADED = (  # what a job would spend most time importing; none of them instal
 def main() -> None:
     """Each of the first two calls returns only in the process that it forks."""
     connection, output = _serve(people_file=Path(sys.argv[1]))
-    sys.argv[1:] = _fork_command(connection, output)
+    arguments = _fork_command(connection, output)
+    if isinstance(arguments[0], dict):
+        use_snapshot(arguments.pop(0))
+    sys.argv[1:] = arguments
+    os.environ[SCHEDULER_VARIABLE] = "1"
     if sys.argv[1] == "crawl":
         with suppress(AggregatorError):  # the command reports invalid settings
             fork_workers(Config.load())
@@ -98,10 +105,10 @@ def _reap_supervisors() -> None:
             pass
 
 
-def _fork_command(connection: socket.socket, output: int) -> list[str]:
+def _fork_command(connection: socket.socket, output: int) -> list[Any]:
     """Fork the process of the command, and return its arguments in that process."""
     with connection, connection.makefile("rb") as messages:
-        arguments: list[str] = json.loads(messages.readline())
+        arguments: list[Any] = json.loads(messages.readline())
         adopt_orphans()
         if pid := os.fork():
             _supervise(pid, connection, messages)

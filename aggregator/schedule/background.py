@@ -8,6 +8,7 @@ from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.schedule.daemon import Daemon
 from aggregator.schedule.forking import ForkServer
+from aggregator.schedule.live_settings import LiveSettings
 from aggregator.schedule.runner import JobRunner
 from aggregator.schedule.timing.plan import Plan
 
@@ -19,9 +20,11 @@ def retag_in_background(index: Index, config: Config) -> AbstractContextManager[
 
 
 @contextmanager
-def run_in_background(index: Index, config: Config, load_plan: Callable[[], Plan]) -> Iterator[None]:
+def run_in_background(
+    index: Index, config: Config, load_plan: Callable[[], Plan], settings: LiveSettings | None = None
+) -> Iterator[None]:
     """Run the due jobs of a plan for the duration of a block. Leaving it stops the running jobs and waits for them."""
-    runner = JobRunner(config.crawl_limit_s, fork_server=ForkServer(config))
+    runner = JobRunner(config.crawl_limit_s, fork_server=ForkServer(config, settings))
     daemon = Daemon(lambda: nullcontext(index), load_plan, runner, config.crawls_at_once)
     thread = Thread(target=daemon.run, name="scheduler")
     thread.start()

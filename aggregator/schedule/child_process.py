@@ -6,6 +6,7 @@ import signal
 import sys
 
 from aggregator.parent_exit import signal_on_parent_exit
+from aggregator.schedule.job import SCHEDULER_VARIABLE
 
 
 def main() -> None:
@@ -13,6 +14,7 @@ def main() -> None:
     signal_on_parent_exit(signal.SIGTERM)
     if os.getppid() != parent_pid:
         sys.exit(f"the parent process {parent_pid} has already exited")
+    os.environ[SCHEDULER_VARIABLE] = "1"
     runpy.run_module("aggregator", run_name="__main__")
 
 

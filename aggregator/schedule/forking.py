@@ -10,6 +10,8 @@ from contextlib import suppress
 from typing import IO
 
 from aggregator.config import Config
+from aggregator.config.snapshot import SettingsSnapshot
+from aggregator.schedule.live_settings import LiveSettings
 
 MAX_STATUS_BYTES = 16
 
@@ -17,11 +19,13 @@ MAX_STATUS_BYTES = 16
 class ForkedCommand:
     """A command that the server runs, with the methods of `subprocess.Popen` that the scheduler uses."""
 
-    def __init__(self, connection: socket.socket, arguments: Sequence[str]) -> None:
+    def __init__(
+        self, connection: socket.socket, arguments: Sequence[str], settings: SettingsSnapshot | None = None
+    ) -> None:
         self.returncode = 0  # valid once `wait` has returned
         self._connection = connection
         self._arguments = list(arguments)
-        self._send(self._arguments)
+        self._send([settings, *self._arguments] if settings else self._arguments)
 
     def wait(self, timeout_s: float) -> int:
         """Return the exit status, which is -SIGKILL if the server died. Raises subprocess.TimeoutExpired."""
@@ -52,20 +56,25 @@ class ForkedCommand:
 
 
 class ForkServer:
-    """Starts the server on first use, and again if it has died. Not thread-safe."""
+    """Starts the server on first use, and again if it has died. Not thread-safe.
 
-    def __init__(self, config: Config) -> None:
+    settings: those of the scheduler. Without them, each command uses the files as they are.
+    """
+
+    def __init__(self, config: Config, settings: LiveSettings | None = None) -> None:
         self._config = config
+        self._settings = settings
         self._process: subprocess.Popen[bytes] | None = None
         self._requests: socket.socket | None = None
 
     def start(self, arguments: Sequence[str], output: IO[bytes]) -> ForkedCommand:
         """Run `aggregator` with these arguments. output: the file for its standard output."""
+        snapshot = self._settings.snapshot_for_job() if self._settings else None
         requests = self._ensure_running()
         connection, server_end = socket.socketpair()
         with server_end, suppress(OSError):  # the server has just died, which `wait` reports
             socket.send_fds(requests, [b"\n"], [server_end.fileno(), output.fileno()])
-        return ForkedCommand(connection, arguments)
+        return ForkedCommand(connection, arguments, snapshot)
 
     def close(self) -> None:
         """End the server. Running commands continue."""

@@ -1,9 +1,11 @@
 """A job is the crawl of one site, or a maintenance task for the whole index."""
 
+import os
 from dataclasses import dataclass
 from datetime import datetime
 
 CRAWL = "crawl "  # followed by the site, the name of a crawl job
+SCHEDULER_VARIABLE = "CELEBRITY_AGGREGATOR_JOB"  # is set in the environment of a job that a scheduler has started
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,3 +35,8 @@ def command(name: str) -> tuple[str, ...]:
     if name.startswith(CRAWL):
         return ("crawl", name.removeprefix(CRAWL), "--due", "--format", "json")
     return ("job", name, "--due")
+
+
+def is_run_by_scheduler() -> bool:
+    """Whether `run`, `serve` or a worker has started this process, and not cron or a person."""
+    return SCHEDULER_VARIABLE in os.environ

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from aggregator.config import project
+from aggregator.pipeline.specs import load_spiders
 from aggregator.sites import spec
 from aggregator.sites.catalogue import load_news_spiders
 from aggregator.sites.extension import (
@@ -39,6 +40,7 @@ class SpecChange:
 
 def load_sites(modules: Sequence[str]) -> dict[str, NewsSpider]:
     """The specs in SPIDER_MODULES, sorted by name. They have neither arguments nor a crawler. Raises BadSetting."""
+    load_spiders(modules)  # a site whose file is broken must not be added a second time
     return {name: spider.__new__(spider) for name, spider in sorted(load_news_spiders(modules).items())}
 
 

@@ -1,17 +1,39 @@
 """The spider loader of a project, in which a later module may take the place of a shipped site."""
 
+import builtins
 import warnings
 
+from scrapy import Request, Spider
 from scrapy.settings import BaseSettings, Settings
 from scrapy.spiderloader import SpiderLoader
 
+from aggregator.pipeline.spider_modules import load_working_spiders, scan_spiders
+
 
 class OverridingSpiderLoader(SpiderLoader):
-    """Warns of two spiders with the same name only if they are in the same entry of SPIDER_MODULES."""
+    """Leaves out the sites whose files are broken, where Scrapy's loader would fail for all sites.
+
+    It warns of two spiders with the same name only if they are in the same entry of SPIDER_MODULES.
+    """
 
     def __init__(self, settings: BaseSettings) -> None:
-        with warnings.catch_warnings():
-            warnings.filterwarnings("ignore", "There are several spiders with the same name")
-            super().__init__(settings)
-        for module in settings.getlist("SPIDER_MODULES"):
-            SpiderLoader(Settings({"SPIDER_MODULES": [module], "SPIDER_LOADER_WARN_ONLY": self.warn_only}))
+        super().__init__(Settings({"SPIDER_MODULES": []}))
+        self.spider_modules = settings.getlist("SPIDER_MODULES")
+        self._classes: dict[str, type[Spider]] = load_working_spiders(self.spider_modules)
+        for name, modules in scan_spiders(self.spider_modules).repeated.items():
+            places = " and ".join(modules)
+            warnings.warn(f"There are several spiders with the same name {name!r}, in {places}", stacklevel=2)
+
+    def load(self, spider_name: str) -> type[Spider]:
+        """Return the spider class of this name. Raises KeyError."""
+        if spider_name not in self._classes:
+            raise KeyError(f"Spider not found: {spider_name}")
+        return self._classes[spider_name]
+
+    def find_by_request(self, request: Request) -> builtins.list[str]:
+        """Return the names of the spiders that can handle a request."""
+        return [name for name, spider in self._classes.items() if spider.handles_request(request)]
+
+    def list(self) -> builtins.list[str]:
+        """Return the names of all spiders that can be used."""
+        return list(self._classes)

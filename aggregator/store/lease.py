@@ -10,6 +10,7 @@ from aggregator.store.entries import KeyValueStore, StoreEntry
 from aggregator.store.holder import LeaseHolder
 
 KIND = "lease"
+SCHEDULER_KIND = "scheduler"  # like a lease, its entry describes a running process, so it is never copied
 LEASE_DURATION = timedelta(minutes=2)  # allows the clocks of two machines to differ by half a minute
 Now = Callable[[], datetime]
 

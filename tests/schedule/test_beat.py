@@ -79,3 +79,14 @@ def test_a_second_beat_stands_by_until_the_first_has_ended(
     thread.join(WAIT_LIMIT_S)
     assert len(sent_jobs) == 2
     assert index.get_entry("lease", KEY) is None
+
+
+def test_a_second_outage_of_the_broker_is_logged_like_the_first(index, plan, clock, caplog):
+    def send(job):
+        if not is_up:
+            raise BrokerUnavailable("away")
+
+    beat = Beat(lambda: nullcontext(index), lambda: plan, send)
+    for step, is_up in enumerate((False, False, True, False)):  # noqa: B007 - `send` reads it
+        beat.queue_due_jobs(index, clock() + step * queue.EXPIRY)
+    assert caplog.messages.count("away") == 2

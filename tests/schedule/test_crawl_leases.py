@@ -2,6 +2,7 @@
 
 from collections import Counter
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -9,6 +10,7 @@ from aggregator.index import Index
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.schedule.crawl_leases import CrawlLeases
 from aggregator.schedule.timing.history import JobHistory
+from aggregator.schedule.timing.plan import Plan
 from tests.support.stories import make_story
 
 TEXT = " ".join(f"Zora Quill sailed past lighthouse number {number} on her way home." for number in range(12))
@@ -48,3 +50,16 @@ def test_a_crawl_that_obeys_retry_after_is_no_further_failure(index: Index) -> N
         leases.close()
         failures.append(JobHistory(index).all()["crawl news"].failures)
     assert failures == [1, 1, 1, 2]
+
+
+@pytest.mark.parametrize(("counts", "failures"), [(CrawlCounts(fetched=5, new=4), 0), (CrawlCounts(fetched=1), 3)])
+def test_a_crawl_that_is_stopped_has_failed_only_if_it_made_no_progress(index, config, counts, failures):
+    for _ in range(3):
+        leases = CrawlLeases(index, lambda lost: None)
+        leases.start_site("news")
+        leases.finish_site("news", counts, is_complete=False)
+        leases.close()
+    record = JobHistory(index).get("crawl news")
+    (job,) = Plan(config, {"news": "2h"}).jobs(index, record.began)
+    assert record.failures == failures
+    assert job.due - record.began == timedelta(minutes=20 if failures else 5)

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import count
 from threading import Event, Thread
@@ -149,3 +149,33 @@ def test_each_finished_job_is_logged(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level("INFO")
     run_daemon(FakeRunner(1), "a")
     assert "a: finished, in 0 s" in caplog.messages
+
+
+def test_no_unexpected_error_ends_the_daemon(monkeypatch, caplog):
+    errors = [KeyError("in the plan"), RecursionError("in the plan")]
+
+    def due(plan, index, now):
+        if errors:
+            raise errors.pop()
+        return Job("a", NOON), Job("b", NOON)
+
+    class FailingRunner(FakeRunner):
+        def run(self, job):
+            super().run(job)
+            raise RuntimeError("can't start new thread")
+
+    monkeypatch.setattr(FakePlan, "due", due)
+    runner = FailingRunner(2)
+    run_daemon(runner, concurrency=1)
+    assert runner.started_jobs == ["a", "b"]
+    assert "KeyError" in caplog.text
+
+
+def test_a_job_that_finds_itself_not_due_is_not_started_again_at_once():
+    class SkippingRunner(FakeRunner):
+        def run(self, job):
+            return replace(super().run(job), summary="was not due")
+
+    runner = SkippingRunner(3)
+    run_daemon(runner, "a", "b", "c", concurrency=1)
+    assert runner.started_jobs == ["a", "b", "c"]

@@ -1,20 +1,24 @@
 """The Celery app and the connection to its broker."""
 
+import signal
 import ssl
 import sys
 from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
+from redis import Redis
 
 import settings
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.schedule.job import Job
-from aggregator.schedule.tasks import Broker, BrokerUnavailable, create_celery_app
+from aggregator.schedule.tasks import Broker, BrokerUnavailable, create_celery_app, describe_worker_problem
 from tests.support.clock import NOON
 from tests.support.ports import find_free_ports
+from tests.support.project import Project, wait_until
 from tests.support.redis_broker import start_redis
+from tests.support.waiting import WAIT_LIMIT_S
 
 
 def with_broker(config: Config, broker: str) -> Config:
@@ -75,6 +79,59 @@ def test_the_error_for_an_invalid_broker_setting_hides_the_password(config: Conf
     with pytest.raises(BadSetting) as error:
         Config.load({**_get_project_settings(), "BROKER": ["redis://:hush-hush@127.0.0.1/0"]})
     assert "hush" not in str(error.value)
+
+
+@pytest.mark.parametrize(
+    ("offsets_s", "problem"),
+    [({}, "No worker answers"), ({"a": 2.0, "b": 7200.0}, "b is 120 minutes ahead of"), ({"a": -600.0}, "behind")],
+)
+def test_a_missing_worker_or_a_wrong_clock_is_named(offsets_s, problem):
+    assert problem in describe_worker_problem(offsets_s)
+
+
+def test_doctor_checks_the_broker(tmp_path):
+    broker = f"redis://:hush-hush@127.0.0.1:{find_free_ports(1)}/0"
+    result = Project(tmp_path).run("doctor", BROKER=broker)
+    assert "bad broker BROKER: the queue cannot be reached" in " ".join(result.out.split())
+    assert "hush" not in result.out
+
+
+@pytest.mark.timeout(600)
+def test_a_worker_waits_while_redis_refuses_writes_and_then_resumes(config, tmp_path):
+    with ExitStack() as stack:
+        redis = start_redis(stack, tmp_path, persistent=False)
+        client = stack.enter_context(Redis.from_url(redis.url))
+        broker = Broker(with_broker(config, redis.url))
+        stack.callback(broker.app.close)
+        assert "No worker answers" in broker.find_problem()
+        worker = Project(tmp_path).start("worker", BROKER=redis.url)
+        stack.callback(worker.process.wait, WAIT_LIMIT_S)
+        stack.callback(worker.process.send_signal, signal.SIGTERM)
+        wait_until(lambda: broker.find_problem() == "")
+
+        client.replicaof("127.0.0.1", find_free_ports(1))
+        wait_until(lambda: "This worker waits" in worker.read_stderr())
+        assert "Redis refuses writes" in broker.find_problem()
+        with pytest.raises(BrokerUnavailable, match="Redis refuses writes"):
+            broker.send(Job("alerts", NOON))
+        client.replicaof("no", "one")
+        client.config_set("maxmemory", 1)
+        with pytest.raises(BrokerUnavailable, match="Redis refuses writes"):
+            broker.send(Job("alerts", NOON))
+        client.config_set("maxmemory", 0)
+
+        broker.send(Job("alerts", NOON))
+        wait_until(lambda: "alerts: 0 watches" in worker.read_stderr())
+        assert "Frequent restarts" not in worker.read_stderr()
+    assert worker.process.poll() == 0
+
+
+def test_a_worker_that_gives_up_exits_with_an_error(tmp_path):
+    with ExitStack() as stack:
+        redis = start_redis(stack, tmp_path, persistent=False)
+        worker = Project(tmp_path).start("worker", BROKER=f"{redis.url}?no_such_option=1")
+        stack.callback(worker.process.kill)
+        assert worker.process.wait(WAIT_LIMIT_S) == 1
 
 
 def _get_project_settings() -> dict[str, object]:

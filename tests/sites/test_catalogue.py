@@ -6,6 +6,7 @@ import pytest
 
 from aggregator.errors import BadSetting
 from aggregator.sites.catalogue import list_sites, load_news_spiders
+from aggregator.sites.writer import load_sites
 
 
 def test_every_shipped_site_is_listed_by_name_and_unverified() -> None:
@@ -26,14 +27,15 @@ def test_sites_are_loaded_from_several_packages() -> None:
     assert {"glimmer", "tmz"} <= load_news_spiders(("aggregator.spiders", "aggregator.demo.spiders")).keys()
 
 
-def test_a_missing_package_raises_bad_setting() -> None:
-    with pytest.raises(BadSetting, match="no_such_package"):
-        list_sites(("no_such_package",), {})
+def test_a_missing_package_is_logged_once(caplog: pytest.LogCaptureFixture) -> None:
+    for _ in range(2):
+        assert [site.name for site in list_sites(("no_such_package", "aggregator.spiders.tmz"), {})] == ["tmz"]
+    assert caplog.text.count("'no_such_package' cannot be imported") == 1
 
 
-def test_a_syntax_error_in_a_spider_raises_bad_setting(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_site_can_be_added_while_the_file_of_one_is_broken(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "own_sites").mkdir()
     (tmp_path / "own_sites" / "broken.py").write_text("class Broken(")
     monkeypatch.syspath_prepend(str(tmp_path))
     with pytest.raises(BadSetting, match=r"own_sites.*broken\.py"):
-        list_sites(("own_sites",), {})
+        load_sites(("own_sites",))

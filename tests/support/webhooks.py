@@ -20,6 +20,7 @@ class WebhookReceiver:
     statuses: list[int] = field(default_factory=lambda: [204])
     requests: list[tuple[dict[str, str], bytes]] = field(default_factory=list)
     on_request: Callable[[], None] = lambda: None
+    targets: list[str] = field(default_factory=list)  # the method and the path of each request
 
     @property
     def url(self) -> str:
@@ -46,12 +47,16 @@ class WebhookReceiver:
 def run_webhook_server(tls: ssl.SSLContext | None = None) -> Iterator[WebhookReceiver]:
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            body = self.rfile.read(int(self.headers["Content-Length"]))
+            receiver.targets.append(f"{self.command} {self.path}")
+            body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
             status = receiver.handle({name.lower(): value for name, value in self.headers.items()}, body)
             self.send_response(status)
             self.send_header("Location", "/elsewhere")
             self.send_header("Content-Length", "0")
             self.end_headers()
+
+        def do_GET(self) -> None:
+            self.do_POST()
 
         def log_message(self, format: str, *arguments: Any) -> None:
             """Don't log requests."""

@@ -11,7 +11,7 @@ from aggregator.cli.terminal.output import print_lines, stdout_console
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.operations.metrics.lag import Lag
-from aggregator.pipeline.crawl import build_plan
+from aggregator.pipeline.crawl import build_plan, check_fixed_schedules
 from aggregator.schedule.job import Job
 from aggregator.schedule.timing.history import JobHistory, JobRecord
 from aggregator.store.lease import Lease, active_leases
@@ -39,6 +39,7 @@ def show_schedule(output_format: ListFormat = "table") -> None:
         _print_table(rows, clock)
     else:
         print_lines(map(jsonlines.dump, rows))
+    check_fixed_schedules(config)
 
 
 def measure_lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:

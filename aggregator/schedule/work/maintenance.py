@@ -1,5 +1,6 @@
 """The jobs other than crawls. Each takes the index, the settings and the time, and returns a summary."""
 
+import logging
 import os
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
@@ -7,9 +8,10 @@ from datetime import datetime
 
 from aggregator.archive.compaction import compact
 from aggregator.config import Config
-from aggregator.errors import AggregatorError
+from aggregator.errors import AggregatorError, describe_error
 from aggregator.index.base import Index
 from aggregator.operations.health import check_and_notify
+from aggregator.operations.health.findings import HealthFinding
 from aggregator.operations.retention import apply_retention
 from aggregator.schedule import queue
 from aggregator.schedule.timing.heat import update_hot_sites
@@ -21,6 +23,7 @@ from aggregator.store.lease import LeaseLost, LeaseManager, Now
 from aggregator.text.counts import pluralize
 from aggregator.watch.checks import check_watches
 
+log = logging.getLogger(__name__)
 JobFunction = Callable[[Index, Config, datetime], str]
 
 
@@ -47,9 +50,15 @@ def newcomers(index: Index, config: Config, now: datetime) -> str:
     return f"{write_newcomers(index, config)} names are waiting for review"
 
 
-def health(index: Index, config: Config, now: datetime, open_sites: Collection[str] | None = None) -> str:
-    """Check all sites and the disk, and report opened and resolved incidents. open_sites: as for `check_health`."""
-    report = check_and_notify(index, config, now, open_sites)
+def health(
+    index: Index,
+    config: Config,
+    now: datetime,
+    open_sites: Collection[str] | None = None,
+    faults: Collection[HealthFinding] | None = None,
+) -> str:
+    """Check all sites and the disk, and report opened and resolved incidents. `check_health` explains the rest."""
+    report = check_and_notify(index, config, now, open_sites, faults)
     return f"{len(report.opened)} incidents opened, {len(report.resolved)} resolved, {report.still_open} still open"
 
 
@@ -118,6 +127,9 @@ def _call(function: JobFunction, index: Index, config: Config, now: datetime) ->
         return JobResult(function(index, config, now))
     except AggregatorError as error:
         return JobResult(str(error), is_failed=True)
+    except Exception as error:  # `job --due` must go on to the next job
+        log.exception("a job failed unexpectedly")
+        return JobResult(f"unexpected error ({describe_error(error)}); please report it", is_failed=True)
 
 
 def _exit_process(error: LeaseLost) -> None:

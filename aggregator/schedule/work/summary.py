@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 
 MAX_CHARS = 300
+NOT_DUE, NOTHING_TO_DO = "was not due", "nothing to do"  # of a crawl and of another job that found itself not due
 
 
 def summarise_output(job: str, stdout: str) -> str:
@@ -13,10 +14,10 @@ def summarise_output(job: str, stdout: str) -> str:
     if text.startswith("{"):
         try:
             counts_by_site: Mapping[str, Mapping[str, Any]] = json.loads(text)
-            text = "; ".join(summarise_crawl(counts) for counts in counts_by_site.values()) or "was not due"
+            text = "; ".join(summarise_crawl(counts) for counts in counts_by_site.values()) or NOT_DUE
         except (ValueError, KeyError, AttributeError, TypeError):
             return f"could not parse the output of {job}"
-    return text[:MAX_CHARS] or "nothing to do"
+    return text[:MAX_CHARS] or NOTHING_TO_DO
 
 
 def summarise_crawl(counts: Mapping[str, Any]) -> str:

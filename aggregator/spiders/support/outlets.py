@@ -7,7 +7,7 @@ from aggregator.fetch.failures import Offline, RobotsForbidden
 from aggregator.model import Page, PageRecord
 from aggregator.pipeline import error_pages
 from aggregator.pipeline.foreign_pages import SiteFinder
-from aggregator.pipeline.specs import load_spiders
+from aggregator.pipeline.spider_modules import load_working_spiders
 from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.spiders.discovery.entries import has_slug
 from aggregator.spiders.discovery.links import Link
@@ -59,5 +59,5 @@ class OtherOutlets:
 
     @cached_property
     def _finder(self) -> SiteFinder:
-        spiders = load_spiders(self._site.config.spider_modules)
+        spiders = load_working_spiders(self._site.config.spider_modules)
         return SiteFinder(spiders[name] for name in sorted(spiders))

@@ -10,10 +10,12 @@ from urllib.request import Request, urlopen
 import pytest
 import time_machine
 
+from aggregator.channels.delivery import Sender
+from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
 from aggregator.index import open_index
-from aggregator.operations.health import outages
+from aggregator.operations.health import outage_marker, outages
 from tests.support.backends import temporary_server_index
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -105,3 +107,56 @@ def test_a_block_on_the_stories_alone_is_found(elasticsearch):
         urlopen(Request(f"{address}/_settings", block, {"Content-Type": "application/json"}, method="PUT")).close()
         with pytest.raises(IndexUnavailable, match="disk is nearly full"):
             index.check_writes()
+
+
+def count_attempts(config, monkeypatch, minutes, error=None):
+    """Check every minute while the channel refuses everything. Returns the minutes of the attempts."""
+    attempts = []
+
+    def refuse(*arguments, **options):
+        attempts.append(minute)
+        raise NotDelivered("refused")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(outages, "send_outage_notification", refuse)
+        for minute in minutes:
+            check(config, minute, error)
+    return attempts
+
+
+def test_a_refused_message_is_retried_with_growing_pauses(config, monkeypatch):
+    assert count_attempts(config, monkeypatch, range(80), IndexUnavailable("no answer")) == [15, 19, 27, 43, 75]
+
+
+def test_a_refused_message_about_the_end_is_retried_with_growing_pauses_and_has_the_true_end(config, monkeypatch):
+    for minute in (0, 15):
+        check(config, minute, IndexUnavailable("no answer"))
+    assert count_attempts(config, monkeypatch, range(20, 50)) == [20, 24, 32, 48]
+    messages = []
+    monkeypatch.setattr(Sender, "send", lambda sender, message, *_: messages.append(message.text))
+    for minute in (80, 81):
+        check(config, minute)
+    (text,) = messages
+    assert "from 2026-11-23 06:00 UTC to 2026-11-23 06:20 UTC" in text
+
+
+def test_an_outage_is_reported_once_while_the_archive_is_read_only(config, monkeypatch, tmp_path):
+    error, write = OSError(errno.EROFS, "Read-only file system"), outage_marker._write
+
+    def write_elsewhere(folder, marker):
+        if folder == config.archive_dir:
+            raise error
+        write(folder, marker)
+
+    (tmp_path / "memory").mkdir()
+    monkeypatch.setattr(outage_marker, "MEMORY_DIR", tmp_path / "memory")
+    check(config, 0)
+    with monkeypatch.context() as patch:
+        patch.setattr(outage_marker, "_write", write_elsewhere)
+        assert [check(config, minute, error, "TemporaryFile") for minute in (5, 20, 25)] == [0, 1, 1]
+    assert [check(config, minute) for minute in (30, 35)] == [2, 2]
+    assert list((tmp_path / "memory").iterdir()) == []
+
+
+def test_an_unexpected_error_of_the_index_is_an_outage(config):
+    assert [check(config, minute, OverflowError("date value out of range")) for minute in (0, 15)] == [0, 1]

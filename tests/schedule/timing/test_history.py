@@ -13,7 +13,7 @@ def test_a_job_that_never_ran_has_no_record(index: Index) -> None:
 def test_a_run_counts_as_failed_until_it_ends(index: Index, clock: FakeClock) -> None:
     history = JobHistory(index)
     history.record_start("digest", NOON, "me", 1)
-    assert history.get("digest") == JobRecord(NOON, NOON, "me", 1, failures=1)
+    assert history.get("digest") == JobRecord(NOON, NOON, "me", 1, failures=1, unfinished=1)
     clock.advance(minutes=1)
     history.record_end("digest", clock(), 1, "written", failed=False, rhythm=None)
     assert history.all() == {"digest": JobRecord(NOON, NOON, "me", 1, clock(), "written")}
