@@ -278,3 +278,22 @@ def test_an_item_may_be_in_another_language_than_the_feed() -> None:
     (link,) = parse_feed(make_rss("<title xml:lang='fr'>A</title><link>/a</link>", "<language>en</language>"), URL)
     assert link.headline
     assert link.headline.language == "fr"
+
+
+EMOJI = "https://www.example.com/images/core/emoji/16.0.1/72x72/2764.png"
+PHOTO = "https://www.example.com/loaf.jpg"
+
+
+@pytest.mark.parametrize(
+    ("markup", "expected"),
+    [
+        (f"<description><![CDATA[Home <img src='{EMOJI}'> <img src='{PHOTO}'>]]></description>", PHOTO),
+        (f"<description><![CDATA[Home <img src='{EMOJI}'>]]></description>", ""),
+        (f"<enclosure url='{EMOJI}' type='image/png'/><enclosure url='{PHOTO}' type='image/jpeg'/>", PHOTO),
+    ],
+)
+def test_an_emoji_is_not_the_image_of_an_entry(markup: str, expected: str) -> None:
+    feed = f"<rss version='2.0'><channel><item><title>A loaf</title><link>/a</link>{markup}</item></channel></rss>"
+    (link,) = parse_feed(feed.encode(), URL)
+    assert link.headline
+    assert link.headline.image == expected
