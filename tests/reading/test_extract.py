@@ -2,7 +2,7 @@ import json
 
 import pytest
 
-from aggregator.model import Notice
+from aggregator.model import Headline, Notice
 from aggregator.reading.extract import text_hash
 from tests.support.pages import BODY, PARAGRAPHS, TITLE, URL, extract_story, make_article
 
@@ -212,3 +212,11 @@ def test_the_publisher_is_the_name_of_the_site_and_no_copyright_notice(head: str
 def test_a_popover_is_no_part_of_the_sentence(name: str) -> None:
     story = extract_story(make_article(f"{BODY}<p>The captain says that {name} has paid for the mooring.</p>"))
     assert story.body.endswith("The captain says that Odalys Merrowick has paid for the mooring.")
+
+
+@pytest.mark.parametrize(
+    ("head", "expected"), [("", "Food & Drink"), ("<meta property='article:section' content='Music'>", "Music")]
+)
+def test_the_category_in_the_feed_is_the_section_unless_the_page_names_one(head: str, expected: str) -> None:
+    entry = Headline(TITLE, section="Food &amp; Drink")
+    assert extract_story(make_article(head=head), headline=entry).section == expected

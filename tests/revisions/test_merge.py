@@ -224,3 +224,9 @@ def test_a_text_truncated_by_a_paywall_is_not_a_revision() -> None:
     retracted = merge_all([whole, replace(truncated, notices=(CORRECTION,))])
     assert retracted.body == truncated.body
     assert retracted.revision == 2
+
+
+def test_a_section_stays_if_a_later_fetch_has_none() -> None:
+    from_feed, recheck = replace(make_version(1, "x"), section="Music"), make_version(2, "x")
+    assert merge_all([from_feed, recheck]).section == merge_all([recheck, from_feed]).section == "Music"
+    assert merge_all([from_feed, replace(recheck, section="Film")]).section == "Film"
