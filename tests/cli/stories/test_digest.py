@@ -1,12 +1,15 @@
 import json
 import os
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
+from aggregator.channels import parse_channel
 from aggregator.digest import FORMATS, composing
 from aggregator.index import open_index
+from aggregator.watch.digest_recipients import add_recipients, set_first_day
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
@@ -156,6 +159,19 @@ def test_a_failed_delivery_exits_with_status_3(run: CliRunner, populated_dir: Pa
     result = run("digest", "send", *DAY, "--to", "mail:ada@example.org")
     assert result.returncode == 3
     assert "not sent to mail:ada@example.org: MAIL_SERVER and MAIL_FROM are not set" in result.stderr
+
+
+def test_an_added_recipient_is_sent_no_earlier_day_and_is_in_a_copy_of_the_index(
+    run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    boss, original, copy = parse_channel("boss@example.org"), os.environ["AGGREGATOR_INDEX"], populated_dir / "copy"
+    with closing(open_index(original)) as index:
+        add_recipients(index, [boss], "ada")
+        set_first_day(index, boss, NOON.date())
+    assert run("index", "copy", original, f"embedded:{copy}").returncode == 0
+    monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{copy}")
+    assert "no recipients for 2026-11-19" in run("digest", "send", "--date", "2026-11-19").stderr
+    assert "not sent to mail:boss@example.org: MAIL_SERVER" in run("digest", "send", *DAY).stderr
 
 
 def test_a_future_date_is_rejected(run: CliRunner, populated_dir: Path) -> None:
