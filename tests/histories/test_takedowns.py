@@ -10,6 +10,7 @@ from aggregator.archive import runs
 from aggregator.index.takedowns import Takedown, lift_takedown
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.target import unblock_pages
+from aggregator.pipeline.imports import import_files
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.text.urls import canonical
 from tests.support import inline_crawl
@@ -91,6 +92,19 @@ def test_old_archive_files_do_not_bring_it_back(history, tmp_path, steps, positi
     replay(history.config, runs.list_files(history.config.archive_dir, runs.DONE))
     assert stored_posts(history) == {posts[1 - position]}
     assert take_down_url(history, posts[position].urls[-1]).pages == 0
+
+
+def test_an_export_from_before_the_move_does_not_bring_it_back(history):
+    (moved,) = play(history, "")
+    export = history.export()
+    history.outlet.rename(moved)
+    crawl(history)
+    successor = history.outlet.reuse_old_url(moved, NAMES[1])
+    crawl(history)
+    take_down_url(history, moved.urls[-1])
+    errors = [step.error for step in import_files(history.index, history.config, [export]) if step.error]
+    assert "was taken down" in errors[0]
+    assert stored_posts(history) == {successor}
 
 
 def test_the_story_that_took_the_old_url_is_still_crawled(history):
