@@ -113,9 +113,9 @@ class Workload:
         records = [self.records[name] for name in names if name in self.records]
         ends = [end for record in records if (end := record.ended or record.succeeded)]
         since = max([median_low(times), *ends])
-        description = f"no crawl has finished, and {len(times)} of {pluralize(len(names), 'site')} had to wait"
+        description = f"no crawl has finished, and most sites are waiting for one ({len(times)} of {len(names)})"
         if broken_off := [record for record in records if record.ended is None and record.error]:
-            description += f" ({broken_off[0].error})"
+            description += f". One of the errors is: {broken_off[0].error}"
         return Overdue(since, description)
 
     def _awaits_crawl_since(self, name: str) -> datetime | None:
