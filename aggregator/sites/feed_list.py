@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import NamedTuple
 
 from aggregator.errors import BadInput
 from aggregator.sites.opml import (
@@ -21,11 +22,19 @@ from aggregator.text.encodings import detect_encoding
 
 COLUMNS = {  # the accepted headers of each column
     "feed": ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom", "url", "address", "link", "web"),
-    "title": ("title", "name", "site", "site name", "outlet", "publication", "source", "paper", "magazine"),
+    "name": ("name", "site", "site name", "outlet", "publication", "source", "paper", "magazine"),
+    "title": ("title",),
 }
 FEED_URL = re.compile(r"feed|rss|atom|\.xml\b", re.I)  # distinguishes a feed's URL from a home page's
 
-_Entry = tuple[int, str, NamedUrl | None]  # line number, text, and a URL in it if there is one
+
+class _Entry(NamedTuple):
+    """A line of a list. link: a URL in its text, if there is one. is_feed_title: see `Subscription`."""
+
+    line_number: int
+    text: str
+    link: NamedUrl | None
+    is_feed_title: bool = False
 
 
 def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscription, ...]:
@@ -37,7 +46,7 @@ def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscript
     if is_opml(content := path.read_bytes()):
         return read_opml(content, warn)
     feeds: dict[str, Subscription] = {}
-    for line_number, text, link in _read_entries(path, warn):
+    for line_number, text, link, is_feed_title in _read_entries(path, warn):
         if link is None:
             warn(
                 f"line {line_number}: {strip_credentials(text)[:80]!r} is not a URL; use the form https://news.example/feed"
@@ -46,7 +55,7 @@ def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscript
             url = strip_credentials(link.url)
             warn(f"line {line_number}: {url} is a page, not a feed; `aggregator sites add {url}` finds its feeds")
         elif key := feed_key(link.url):
-            feeds.setdefault(key, Subscription(link.name[:MAX_TITLE_CHARS], link.url))
+            feeds.setdefault(key, Subscription(link.name[:MAX_TITLE_CHARS], link.url, is_feed_title=is_feed_title))
     if not feeds:
         raise BadInput(f"no feeds found in {str(path)!r}; use an OPML file, or a table with the columns title and feed")
     return limit_feeds(tuple(feeds.values()), warn)
@@ -67,11 +76,11 @@ def _read_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]
 def _table_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]:
     for row in tables.read_table(path, COLUMNS, ("feed",), warn):
         text = row.text("feed")
-        title = " ".join(row.text("title").split())
+        title = " ".join((row.text("name") or row.text("title")).split())
         link = next(find_urls(text), None)
         if link and title:
             link = NamedUrl(link.url, title)
-        yield row.line, text, link
+        yield _Entry(row.line, text, link, is_feed_title=not row.text("name"))
 
 
 def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:
@@ -82,9 +91,9 @@ def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:
         if is_markup and not feed_links:  # HTML links to many ordinary pages, which deserve no warning
             continue
         if not links:
-            yield line_number, line, None
+            yield _Entry(line_number, line, None)
         for link in feed_links or links:
-            yield line_number, line, link
+            yield _Entry(line_number, line, link, is_feed_title=is_markup)
 
 
 def _read_lines(path: Path) -> list[tuple[int, str]]:

@@ -2,7 +2,7 @@
 
 import logging
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 import listparser
 from lxml import etree
@@ -24,11 +24,15 @@ MAX_TITLE_CHARS = 200
 
 @dataclass(frozen=True, slots=True)
 class Subscription:
-    """An entry in a list of feeds. title: may be empty. feed: its URL. home: that of the outlet, if given."""
+    """An entry in a list of feeds. title: may be empty. feed: its URL. home: that of the outlet, if given.
+
+    is_feed_title: a program copied the title from the feed, so it may be "RSS" or "Celebrity". Else the user wrote it.
+    """
 
     title: str
     feed: str
     home: str = ""
+    is_feed_title: bool = field(default=False, compare=False)
 
 
 def read_opml(body: bytes, warn: Callable[[str], object] = log.warning) -> tuple[Subscription, ...]:
@@ -48,7 +52,7 @@ def read_opml(body: bytes, warn: Callable[[str], object] = log.warning) -> tuple
         url = absolute_url(str(feed.url), "")
         if url and (key := feed_key(url)):
             title = " ".join(str(feed.get("title") or "").split())
-            feeds.setdefault(key, Subscription(title[:MAX_TITLE_CHARS], url, homes.get(key, "")))
+            feeds.setdefault(key, Subscription(title[:MAX_TITLE_CHARS], url, homes.get(key, ""), is_feed_title=True))
     if not feeds:
         raise BadInput("the list of feeds has no http or https URL; export it again from your feed reader")
     return limit_feeds(tuple(feeds.values()), warn)

@@ -86,6 +86,8 @@ def generate_spider(
     ]
     if outlet := _printable_line(sources.title)[:MAX_OUTLET_CHARS]:
         lines.append(f"    outlet = {json.dumps(outlet, ensure_ascii=False)}")  # keeps any alphabet readable
+    if sources.is_feed_title:
+        lines.append(f"    feed_title = {json.dumps(docstring, ensure_ascii=False)}")
     if sources.home:
         lines.append(f"    home = {_string_literal(sources.home)}")
     for kind in kinds:

@@ -23,7 +23,7 @@ from aggregator.sites.opml import Subscription, feed_key, group_by_site
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery.candidates import SourceCandidates
 from aggregator.spiders.discovery.credentials import strip_credentials
-from aggregator.spiders.discovery.platforms import outlet_domain
+from aggregator.spiders.discovery.platforms import is_shared, outlet_domain
 from aggregator.spiders.discovery.scope import outlet_host
 from aggregator.text.files import save
 
@@ -131,7 +131,9 @@ def _to_sources(subscriptions: Sequence[Subscription]) -> SourceCandidates:
     feeds = tuple(subscription.feed for subscription in subscriptions)
     is_hosted_elsewhere = any(outlet_domain(feed) != outlet_domain(first.home) for feed in feeds)
     title = strip_credentials(first.title)  # feed readers use the URL if a feed has no title
-    return SourceCandidates(feeds=feeds, title=title, home=first.home if is_hosted_elsewhere else "")
+    home = first.home if is_hosted_elsewhere else ""
+    is_account = is_shared(first.home or first.feed)  # its pages declare the name of the platform
+    return SourceCandidates(feeds=feeds, title=title, home=home, is_feed_title=first.is_feed_title and not is_account)
 
 
 def _describe_extension(site: NewsSpider, additions: Additions) -> Iterator[str]:

@@ -35,6 +35,7 @@ class SourceCandidates:
 
     home: the URL of the site if one of the sources is on another host, otherwise empty.
     sections: if the sources list more than the section that is wanted, the path segments of its stories.
+    is_feed_title: the title is that of an imported feed, which need not be the site's name.
     """
 
     feeds: tuple[str, ...] = ()
@@ -43,6 +44,7 @@ class SourceCandidates:
     title: str = ""
     home: str = ""
     sections: tuple[str, ...] = ()
+    is_feed_title: bool = False
 
 
 def discover(body: bytes, url: str, robots: str = "", content_type: str = "") -> SourceCandidates:

@@ -39,6 +39,8 @@ class Site(Spider):
     """A site, described only by the class attributes below.
 
     outlet: its exact name, as feed readers show it; may be empty.
+    feed_title: the title of the feed that it was imported from. If the docstring gives no other name, the site is
+        called what its pages declare.
     home: the URL of its home page. By default it is derived from `allowed_domains` or the first source.
     feeds, sitemaps, listings: URLs. If none of them works, the home page and robots.txt are searched for others.
         A URL may have a user name and password, which are sent to its host only.
@@ -60,6 +62,7 @@ class Site(Spider):
     """
 
     outlet: str = ""
+    feed_title: str = ""
     home: str = ""
     feeds: tuple[str, ...] = ()
     sitemaps: tuple[str, ...] = ()
