@@ -12,7 +12,7 @@ import time
 QUICK = (
     "attribution", "by_celebrity", "claims", "clusters", "digests", "duplicates", "extraction", "follow_ups",
     "headlines", "known_items", "people", "recent", "rechecks", "search", "searches", "story_urls", "threads",
-    "whole_texts", "archives",
+    "whole_pages", "whole_texts", "archives",
 )  # fmt: skip
 SLOW = (
     "alerts", "commands", "copying", "crawl", "daemon", "day", "editorial", "failover", "faults", "growth", "memory",
