@@ -1,17 +1,20 @@
 """A digest is the same whichever backend stores the stories."""
 
+from contextlib import closing
 from datetime import timedelta
 from secrets import token_hex
 
 import pytest
 
 from aggregator.digest import FORMATS, render
+from aggregator.digest.updates import update_edition
 from aggregator.index import Index, open_index
 from aggregator.model import Notice
 from tests.support.digests import compose_digest, make_daily_stories, make_story_about
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON, ODALYS
-from tests.support.watches import make_outlet_story, store_as_event
+from tests.support.overnight import ARREST, CLAIM, DENIAL, NIGHT, make_report
+from tests.support.watches import NEXT_MORNING, make_outlet_story, store_as_event
 
 
 def add_sample_stories(index: Index) -> None:
@@ -41,3 +44,12 @@ def test_both_backends_give_the_same_digest(index: Index, elasticsearch: str) ->
     assert embedded.newcomers
     assert embedded.changes
     assert [render(embedded, form) for form in FORMATS] == [render(remote, form) for form in FORMATS]
+
+
+@pytest.mark.elasticsearch
+def test_the_news_of_the_night_is_found_on_elasticsearch(elasticsearch: str) -> None:
+    with closing(open_index(f"{elasticsearch}/digest-{token_hex(4)}")) as index:
+        store_as_event(index, make_report("quay", CLAIM), make_report("port", DENIAL, NIGHT))
+        edition = update_edition(index, compose_digest(index, make_report("pier", ARREST, NIGHT)), NEXT_MORNING)
+    assert [update.title for update in edition.events[0].updates] == [DENIAL]
+    assert [brief.title for brief in edition.since_midnight] == [ARREST]
