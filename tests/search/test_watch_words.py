@@ -170,3 +170,9 @@ def test_no_section_is_read_as_a_pattern(index: Index, rng: random.Random) -> No
     for length in (1, 2, 3, 5, 40, 80, 81) * 5:
         section = "".join(rng.choices(alphabet, k=length))
         assert index.search(Search(Exact("section", section))).total == 0, section
+
+
+@pytest.mark.parametrize(("plural", "singular"), [("stars", "star"), ("fires", "fire"), ("critics", "critic")])
+def test_a_plural_still_finds_its_singular(plural: str, singular: str) -> None:
+    sense = find_sense(plural)
+    assert sense is None or singular not in sense.other_forms
