@@ -51,7 +51,7 @@ def load_working_spiders(modules: Sequence[str]) -> dict[str, type]:
     scan = scan_spiders(modules)
     faults = set(scan.faults.values())
     for fault in sorted(faults - _logged_faults):
-        log.error("%s. The other sites are not affected", fault)
+        log.error("%s. Sites that do not depend on it are still crawled", fault)
     _logged_faults.clear()
     _logged_faults.update(faults)
     return scan.spiders

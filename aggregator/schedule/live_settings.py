@@ -9,6 +9,7 @@ from collections.abc import Callable
 from threading import Lock
 
 from aggregator.config import Config
+from aggregator.config.components import check_imports, list_imports
 from aggregator.config.settings import reload_settings
 from aggregator.config.snapshot import SettingsSnapshot, take_snapshot
 from aggregator.errors import describe_error
@@ -37,7 +38,9 @@ class LiveSettings:
         self.config = config
         self._check = check
         self._lock = Lock()
-        self._snapshot = take_snapshot(reload_settings())
+        values = reload_settings()
+        self._snapshot = take_snapshot(values)
+        self._imports = list_imports(values)
         self._difference = ""  # why the files are not used as they are; empty if they are
 
     def reload(self) -> Config:
@@ -65,10 +68,14 @@ class LiveSettings:
         waiting = [name for name in _changed_names(self.config, edited) if name in NEED_RESTART]
         old_values = {name: getattr(self.config, name.lower()) for name in waiting}
         config = Config.load(values | old_values) if waiting else edited
+        imports = list_imports(values)
+        check_imports(imports - self._imports)
         if changed := _changed_names(self.config, config):
             self._check(config)
             log.info("the scheduled jobs now use the new value of %s", ", ".join(changed))
-        self.config, self._snapshot = config, take_snapshot(values | old_values)
+        self.config = config
+        self._snapshot = take_snapshot(values | old_values)
+        self._imports = imports
         if not waiting:
             return ""
         return f"restart this process to apply the edit of {', '.join(waiting)}; until then, its jobs use the old value"

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from operator import attrgetter
 from statistics import median_low
 from typing import NamedTuple, Self
 
@@ -36,6 +37,7 @@ class Workload:
 
     waiting: since when each job that is due has been waiting. running: the jobs that a process holds the lease for.
     limit: how long a job may have to wait although all is well.
+    without_sites_since: the start of the last crawl, if broken files have left no site to crawl.
     """
 
     now: datetime
@@ -44,6 +46,7 @@ class Workload:
     records: Mapping[str, JobRecord]
     waiting: Mapping[str, datetime]
     running: Collection[str]
+    without_sites_since: datetime | None = None
 
     @classmethod
     def load(cls, index: Index, plan: Plan, now: datetime, started: datetime, parts: Collection[str] = PARTS) -> Self:
@@ -57,7 +60,11 @@ class Workload:
         for job in jobs:
             if job.due <= now and job.name not in running:
                 waiting[job.name] = job.due if job.name in records else started
-        return cls(now, overdue_limit(plan.config), jobs, records, waiting, running)
+        without_sites_since = None
+        if plan.has_broken_sites and "crawl" in parts and not any(job.site for job in jobs):
+            crawl_starts = [record.began for name, record in stored.items() if name.startswith(CRAWL)]
+            without_sites_since = max([started, *crawl_starts])
+        return cls(now, overdue_limit(plan.config), jobs, records, waiting, running, without_sites_since)
 
     @property
     def next_due(self) -> datetime | None:
@@ -78,14 +85,15 @@ class Workload:
         return failures - 1 if is_undecided else failures
 
     def find_overdue(self, *, may_be_catching_up: bool = True) -> Overdue | None:
-        """Return the work that has been stopped for longer than the limit, if there is any.
+        """Return the work that has been stopped the longest, if that is longer than the limit.
 
         may_be_catching_up: a crawl that is running for the first time since its last success is expected to finish.
         """
         candidates = [self._find_idleness(), *map(self._find_stopped_job, ESSENTIAL_JOBS)]
         if not (may_be_catching_up and self._is_crawl_under_way()):
             candidates.append(self._find_stopped_crawls())
-        return next((found for found in candidates if found and self.now - found.since > self.limit), None)
+        overdue = [found for found in candidates if found and self.now - found.since > self.limit]
+        return min(overdue, key=attrgetter("since"), default=None)
 
     def _find_idleness(self) -> Overdue | None:
         if not self.waiting:
@@ -106,6 +114,8 @@ class Workload:
 
     def _find_stopped_crawls(self) -> Overdue | None:
         """Crawls have stopped if most sites are waiting and none is finished. A single site gets an incident."""
+        if self.without_sites_since:
+            return Overdue(self.without_sites_since, "nothing has been crawled, because no site's file can be loaded")
         names = [job.name for job in self.jobs if job.site]
         times = [since for name in names if (since := self._awaits_crawl_since(name))]
         if len(times) <= len(names) / 2:

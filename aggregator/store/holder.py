@@ -43,14 +43,16 @@ class LeaseHolder:
         return {"holder": self.name, "place": self.namespace, "pid": self.pid, "started": self.started}
 
     @property
-    def is_local(self) -> bool:
-        """Whether the process ran on this machine and in this container, since the last boot."""
-        return bool(self.namespace) and self.namespace == _pid_namespace()
+    def is_on_this_machine(self) -> bool:
+        """Whether the process was started on this machine since its last boot, in any container."""
+        boot_id = self.namespace.partition(" ")[0]
+        return bool(boot_id) and _pid_namespace().startswith(boot_id)
 
     @property
     def has_ended(self) -> bool:
         """Whether the process has certainly exited. This can only be known on the machine where it ran."""
-        return self.is_local and _start_time(self.pid) != self.started
+        is_local = bool(self.namespace) and self.namespace == _pid_namespace()
+        return is_local and _start_time(self.pid) != self.started
 
 
 def _pid_namespace() -> str:

@@ -1,6 +1,7 @@
 """What happens when a crawl starts and finishes a site."""
 
 from collections import Counter
+from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 
@@ -63,3 +64,12 @@ def test_a_crawl_that_is_stopped_has_failed_only_if_it_made_no_progress(index, c
     (job,) = Plan(config, {"news": "2h"}).jobs(index, record.began)
     assert record.failures == failures
     assert job.due - record.began == timedelta(minutes=20 if failures else 5)
+
+
+def test_a_crawl_that_cannot_start_is_retried_without_a_growing_pause(index, config):
+    for _ in range(6):
+        with closing(CrawlLeases(index, lambda lost: None)) as leases:
+            leases.record_error("news", "a middleware is missing")
+    record = JobHistory(index).get("crawl news")
+    (job,) = Plan(config, {"news": "2h"}).jobs(index, record.began)
+    assert (record.unfinished, job.due - record.began) == (6, timedelta(minutes=5))

@@ -20,6 +20,9 @@ BROKEN_EDITS = (
     "import nowhere_at_all",
     "raise SystemExit(0)",
     "del MAX_FAILURES",
+    "SPIDER_MODULES = ['spidres']",
+    "DOWNLOADER_MIDDLEWARES = {'typo.Missing': 500}",
+    "READ_STAGES = ['aggregator.stage.Missing']",
 )
 
 

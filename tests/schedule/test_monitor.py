@@ -11,6 +11,7 @@ from threading import Event
 import pytest
 import time_machine
 
+from aggregator.errors import BadInput
 from aggregator.index import open_index
 from aggregator.operations.health.heartbeat import Heartbeat
 from aggregator.operations.health.scheduler_state import load_state, save_state
@@ -221,8 +222,49 @@ def test_one_line_of_a_crontab_notices_that_the_other_has_stopped(room):
 
     room.work(1, check=lambda: run_lines("crawl", "job"))
     assert run_lines("job") == [None]
-    room.work(2, only("crawl", "never starts"), lambda: run_lines("job"))
+    room.work(3, only("crawl", "never starts"), lambda: run_lines("job"))
     assert run_lines("job")[0].is_confirmed
+    room.sleep(days=30)
+    room.work(0.25, only("crawl", "never starts"), lambda: run_lines("job"))
+    assert run_lines("job")[0].is_confirmed
+
+
+@pytest.mark.parametrize("minutes", [{"crawl": [0], "job": [30]}, {"crawl": [0], "job": range(0, 60, 5)}])
+def test_a_line_of_a_crontab_that_runs_only_every_hour_raises_no_alarm(room, minutes):
+    def list_current_lines():
+        return [part for part in minutes if datetime.now(UTC).minute in minutes[part]]
+
+    def outcome(job):
+        part = "crawl" if job.startswith("crawl") else "job"
+        return "ends" if part in list_current_lines() else "never starts"
+
+    def check():
+        for part in list_current_lines():
+            assert check_cron_work(room.config, part, lambda config: room.plan) is None
+
+    room.work(4, outcome, check)
+
+
+def test_a_project_without_a_site_that_can_be_loaded_has_an_outage(room):
+    room.monitor = SchedulerMonitor(lambda: Plan(room.config, {}, has_broken_sites=True))
+    room.work(1, only("crawl", "never starts"))
+    assert "no site's file can be loaded" in room.messages()[0]["cause"]
+
+
+def test_a_first_scheduler_that_cannot_start_leaves_no_work_expected(room):
+    with pytest.raises(BadInput), room.monitor.running():
+        raise BadInput("the port is in use")
+    assert load_state(room.index) is None
+
+
+def test_a_scheduler_in_another_container_of_a_machine_that_has_slept_is_not_dead(room, command):
+    room.work(0.25)
+    state = load_state(room.index)
+    process = replace(state.process, namespace=f"{state.process.namespace} of a container")
+    save_state(room.index, replace(state, process=process))
+    room.sleep(hours=9)
+    assert command("health", "--tell").returncode == 0
+    assert room.messages() == []
 
 
 def test_cron_expects_only_the_work_that_it_has_been_running(room):

@@ -18,7 +18,6 @@ from aggregator.store.lease import SCHEDULER_KIND
 KEY = "state"
 START_MARGIN = timedelta(minutes=5)  # on top of CRAWL_LIMIT_S, for which a due job may wait for a free slot
 CONFIRM_AFTER = timedelta(minutes=15)  # a machine that has just woken needs less than this to finish its first jobs
-CRON_STALL_EXPIRY = timedelta(days=1)  # after the last `--due` command, because nothing marks the end of a crontab
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,12 +65,6 @@ class SchedulerState:
         since = max(self.seen, self.next_due)
         return since if now - since > overdue_limit(config) else None
 
-    def current_stall(self, now: datetime) -> Stall | None:
-        """Return the stall that was recorded, unless it is from a crontab that seems to have been removed."""
-        if self.process is None and now - self.seen > CRON_STALL_EXPIRY:
-            return None
-        return self.stall
-
 
 def overdue_limit(config: Config) -> timedelta:
     """Return how long a due job may have to wait although all is well."""
@@ -102,7 +95,7 @@ def find_dead_scheduler(state: SchedulerState, config: Config, now: datetime) ->
     if state.process is None or since is None:
         return None
     limit = overdue_limit(config)
-    if state.process.is_local and not state.process.has_ended:
+    if state.process.is_on_this_machine and not state.process.has_ended:
         awake = timedelta(seconds=time.monotonic() - state.awake_s)
         if awake < limit:  # the machine has been asleep
             return None
