@@ -26,7 +26,7 @@ class ImportPath(NamedTuple):
 
 def list_imports(settings: Mapping[str, Any]) -> set[ImportPath]:
     """Return the paths in these settings. A component that is turned off with None is left out."""
-    imports = set()
+    imports: set[ImportPath] = set()
     for name in IMPORT_SETTINGS:
         paths = settings.get(name)
         if isinstance(paths, Mapping):
