@@ -161,3 +161,10 @@ def test_rules_follow_a_merge_and_change_the_version_of_the_gazetteer(config: Co
 def test_the_journal_refuses_a_change_without_a_spelling(config: Config, rules: tuple[SpellingRule, ...]) -> None:
     with pytest.raises(ChangeRefused, match="at least one spelling"):
         Journal(config.people_file).write(SetSpellings(ODALYS.id, rules))
+
+
+def test_the_journal_refuses_a_repeated_change_so_that_one_undo_is_enough(config: Config) -> None:
+    journal = Journal(config.people_file)
+    journal.write(SetSpellings(ODALYS.id, NICKNAME_OFF))
+    with pytest.raises(ChangeRefused, match="already set"):
+        journal.write(SetSpellings(ODALYS.id, NICKNAME_OFF))
