@@ -9,7 +9,7 @@ import pytest
 
 from aggregator.channels import parse_channel
 from aggregator.digest import file_name, render
-from aggregator.digest.edits import update_edits
+from aggregator.digest.edits import DigestEdits, update_edits
 from aggregator.index.takedowns import Takedown
 from aggregator.model import Story
 from aggregator.operations.corrections.corrector import Corrector
@@ -20,7 +20,7 @@ from aggregator.watch import Watch
 from aggregator.watch.digests import DigestService
 from tests.support.durations import DAY, HOUR
 from tests.support.newsroom import NOON
-from tests.support.overnight import ARREST, CLAIM, DENIAL, NIGHT, make_report
+from tests.support.overnight import ARREST, CLAIM, DEATH, DENIAL, FALL, NIGHT, make_report
 from tests.support.watches import NEXT_MORNING, Subscriber, make_digest_service, store_as_event
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
@@ -90,6 +90,26 @@ def test_a_dropped_headline_does_not_return_when_the_digest_is_sent(service: Dig
     _, arrest = add_overnight_news(service)
     update_edits(service.index, FRIDAY, lambda edits: edits.drop(arrest.id))
     assert arrest.url not in send(service, tmp_path / "out")
+
+
+@pytest.mark.parametrize("edit", [DigestEdits.pin, DigestEdits.add])
+def test_an_edited_item_does_not_hide_the_major_news_of_its_event_since_midnight(
+    service: DigestService, tmp_path: Path, edit: Callable[[DigestEdits, str], DigestEdits]
+) -> None:
+    fall, death = make_report("ward", FALL), make_report("port", DEATH, NIGHT)
+    store_as_event(service.index, fall, death)
+    service.index.refresh()
+    update_edits(service.index, FRIDAY, lambda edits: edit(edits, fall.id))
+    assert [brief.id for brief in service.get_digest(FRIDAY, None).edition.since_midnight] == [death.id]
+    assert death.url in send(service, tmp_path / "out")
+
+
+def test_a_headline_since_midnight_that_was_made_an_item_is_not_repeated(service: DigestService) -> None:
+    _, arrest = add_overnight_news(service)
+    update_edits(service.index, FRIDAY, lambda edits: edits.add(arrest.id))
+    edition = service.get_digest(FRIDAY, None).edition
+    assert arrest.id in [event.lead.id for event in edition.events]
+    assert edition.since_midnight == ()
 
 
 def test_the_news_of_the_night_follows_in_full_on_its_own_day(service: DigestService, tmp_path: Path) -> None:
