@@ -30,6 +30,12 @@ def test_a_page_has_the_denial_and_the_news_since_midnight(user: FormUser, path:
     assert ARREST in get_text(page).partition("Since midnight")[2]
 
 
+def test_a_denied_headline_stands_alone_neither_in_a_link_preview_nor_on_the_front_page(user: FormUser) -> None:
+    previews = user.open(f"/digests/{THURSDAY}").cssselect("meta[content]")
+    assert [tag.get("property") for tag in previews if CLAIM in tag.get("content")] == []
+    assert CLAIM not in get_text(user.open("/").cssselect("[aria-labelledby=yesterday]")[0])
+
+
 def test_an_editor_drops_a_headline_since_midnight(user: FormUser) -> None:
     user.sign_in("review")
     page = user.press(user.open(f"/editor/{THURSDAY}"), f"Drop: {ARREST}")
