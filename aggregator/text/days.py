@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from aggregator.errors import BadInput
 from aggregator.text.periods import parse_period
 
-# Times beyond these may overflow when days are added. As the open ends of a range, they are moved here.
+# Times beyond these may overflow when days are added. As the ends of a range, they are moved here.
 EARLIEST = datetime(1000, 1, 1, tzinfo=UTC)
 LATEST = datetime(9000, 1, 1, tzinfo=UTC)
 _AMBIGUOUS_DATE = re.compile(r"\s*(0?[1-9]|1[0-2])([/-])(0?[1-9]|1[0-2])(?:\2(?:20)?(\d\d)\b.*)?", re.DOTALL)
@@ -32,16 +32,12 @@ class Clock:
     def since(self, text: str) -> datetime:
         """The start of the period that *text* describes; midnight for a day. Raises BadInput."""
         start, _ = self._parse(text)
-        if start > LATEST:
-            raise _out_of_range(text)
-        return max(start, EARLIEST)
+        return _within_range(start)
 
     def until(self, text: str) -> datetime:
         """The end of the period that *text* describes; the next midnight for a day. Raises BadInput."""
         _, end = self._parse(text)
-        if end < EARLIEST:
-            raise _out_of_range(text)
-        return min(end, LATEST)
+        return _within_range(end)
 
     def period(self, text: str) -> tuple[datetime, datetime] | None:
         """[start, end) of the period that *text* describes, or None. For a point in time, both are the same."""
@@ -96,7 +92,7 @@ class Clock:
                 return when, when
             return self._span(when.astimezone(self.zone).date())
         except OverflowError:
-            raise _out_of_range(text) from None
+            return _calendar_end(parsed.when)
 
     def _parse_phrase(self, text: str) -> tuple[datetime, datetime] | None:
         """[start, end) of a phrase such as "last weekend". Raises BadInput for a day that doesn't exist."""
@@ -112,7 +108,17 @@ class Clock:
         try:
             return start.astimezone(UTC), end.astimezone(UTC)
         except OverflowError:
-            raise _out_of_range(text) from None
+            return _calendar_end(start)
+
+
+def _calendar_end(moment: datetime) -> tuple[datetime, datetime]:
+    """Return the nearer end of the calendar as a period. It stands for one that reaches beyond that end in UTC."""
+    end = datetime.min.replace(tzinfo=UTC) if moment.year < EARLIEST.year else datetime.max.replace(tzinfo=UTC)
+    return end, end
+
+
+def _within_range(moment: datetime) -> datetime:
+    return min(max(moment, EARLIEST), LATEST)
 
 
 def _out_of_range(text: str) -> BadInput:

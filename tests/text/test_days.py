@@ -38,11 +38,18 @@ def test_a_time_uses_the_clocks_zone_unless_it_has_its_own() -> None:
     assert CLOCK.since("2026-11-05T15:00:00Z") == datetime(2026, 11, 5, 15, tzinfo=UTC)
 
 
-@pytest.mark.parametrize("text", ["", "glorp", "\x00", "x" * 10_000, "9999-12-31", "2026-13-45", "\ud800"])
+@pytest.mark.parametrize("text", ["", "glorp", "\x00", "x" * 10_000, "2026-13-45", "\ud800"])
 def test_an_invalid_date_is_rejected_with_an_example(text: str) -> None:
     with pytest.raises(BadInput, match="write"):
         CLOCK.since(text)
     assert CLOCK.period(text) is None
+
+
+def test_the_last_day_of_the_calendar_is_only_an_end_of_a_range() -> None:
+    assert CLOCK.until("9999-12-31").year == 9000
+    assert CLOCK.period("9999-12-31") is None
+    with pytest.raises(BadInput, match="out of range"):
+        CLOCK.day("9999-12-31")
 
 
 @pytest.mark.parametrize("text", ["05/12/2026", "5/12", "5-12-26 3pm"])

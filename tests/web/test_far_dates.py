@@ -10,7 +10,7 @@ from aggregator.service.context import AppContext
 from tests.support.newsroom import ODALYS, make_full_story
 from tests.support.web import NOW, add_stories, make_app_from_context, make_client, make_web_gazetteer
 
-DATES = ("0001-01-01", "0001-01-01T00:00:00Z", "0001", "9999-12-30", "9999-12-31T23:59:59Z")
+DATES = ("0001-01-01", "0001-01-01T00:00:00Z", "0001", "9999-12-30", "9999-12-31", "9999-12-31T23:59:59Z")
 PATHS = (
     "/?day={}",
     "/digests/{}",
@@ -36,6 +36,14 @@ def test_no_far_date_is_a_server_error(client):
     assert statuses == {200, 400, 422}
 
 
-def test_far_dates_can_stand_for_the_open_ends_of_a_range(client):
-    response = client.get("/api/v1/search?q=bakery&since=0001-01-01T00:00:00Z&until=9999-12-31T23:59:59Z")
-    assert response.json()["total"] == 1
+@pytest.mark.parametrize(
+    ("bounds", "total"),
+    [
+        ("since=0001-01-01T00:00:00Z&until=9999-12-31T23:59:59Z", 1),
+        ("since=0001-01-01&until=9999-12-31", 1),
+        ("since=9999-01-01", 0),
+        ("until=0001-01-01T00:00:00Z", 0),
+    ],
+)
+def test_far_dates_can_be_the_ends_of_a_range(client, bounds, total):
+    assert client.get(f"/api/v1/search?q=bakery&{bounds}").json()["total"] == total
