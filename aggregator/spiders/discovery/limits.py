@@ -9,6 +9,7 @@ from aggregator.spiders.discovery.timestamps import parse_timestamp
 
 T = TypeVar("T")
 OnLimit = Callable[[str], object]  # is called with a phrase that names a limit, and says what was left out
+WHOLE_ENTRIES_SHARE = 0.25  # of the room goes to the newest entries, however many older ones there are
 MAX_SHORT_TEXT_CHARS = 1000  # of a summary that a shortened entry keeps
 _DATE = re.compile(r"<(?:pubDate|published|updated|dc:date)>\s*(?:<!\[CDATA\[)?([^<\]]{1,100})", re.IGNORECASE)
 _TEXT = re.compile(r"<(content:encoded|content|description|summary)(?:\s[^<>]*)?(?<!/)>.*?(?:</\1>|\Z)", re.DOTALL)
@@ -46,16 +47,20 @@ def newest_entries(entries: Sequence[T], limit: int, read_date: Callable[[T], st
 def fit_xml_entries(entries: Sequence[str], max_entries: int, room_chars: int, on_limit: OnLimit) -> dict[int, str]:
     """Return the XML to parse for the entries that fit, by position and in their order.
 
-    Older entries lose their long texts before any entry is left out, because a link is enough to fetch the story.
+    The newest entries stay whole. Older ones lose their long texts before any entry is left out, because a link is
+    enough to fetch the story.
     """
     if len(entries) <= max_entries and sum(map(len, entries)) <= room_chars:
         return dict(enumerate(entries))
     selected: dict[int, str] = {}
+    reserved_chars = room_chars * (1 - WHOLE_ENTRIES_SHARE)
     for position in newest_entries(entries, max_entries, _find_date, on_limit):
-        shortened = _TEXT.sub(_drop_if_long, entries[position])
-        if len(shortened) <= room_chars:
-            selected[position] = shortened
-            room_chars -= len(shortened)
+        entry = entries[position]
+        if room_chars - len(entry) < reserved_chars:
+            entry = _TEXT.sub(_drop_if_long, entry)
+        if len(entry) <= room_chars:
+            selected[position] = entry
+            room_chars -= len(entry)
     for position, shortened in selected.items():
         text_chars = len(entries[position]) - len(shortened)
         if text_chars <= room_chars:

@@ -67,6 +67,12 @@ def test_a_feed_that_is_too_long_loses_only_the_full_texts_of_its_oldest_entries
     assert "limit of 1,048,576 characters; of its 100 entries, 64 are read whole, and 36 without" in message
 
 
+def test_the_newest_entries_keep_their_text_even_if_the_links_alone_fill_the_limit():
+    feed = make_rss(range(400), "word " * 1000).replace("<item>", f"<item><category>{'x' * 3000}</category>")
+    links, _ = parse(feeds.parse_feed, feed)
+    assert list_ages(link for link in links if link.text)[:30] == list(range(30))
+
+
 def test_one_huge_entry_does_not_hide_the_others():
     feed = make_rss(range(3)).replace("<item>", f"<item><category>{'x' * feeds.MAX_XML_CHARS}</category>", 1)
     links, messages = parse(feeds.parse_feed, feed)
