@@ -9,6 +9,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.people import Gazetteer
+from aggregator.pipeline.site_details import SiteDetails
 from aggregator.search.sites import find_declared_name, has_only_feed_title, load_site_names, store_site_names
 from aggregator.service.context import AppContext
 from aggregator.sites.feed_list import read_feed_list
@@ -71,6 +72,11 @@ def test_a_crawl_stores_the_declared_name_until_the_user_writes_another(tmp_path
     assert crawl(source) == "The Lantern Post"
     assert crawl(source) == "The Lantern Post"
     assert crawl(source.replace('"""Celebrity."""', '"""My Lantern."""')) == "My Lantern"
+
+
+def test_a_program_can_store_the_name_in_a_docstring(index: Index) -> None:
+    SiteDetails(index).store_outlet_name("lantern", docstring="The Lantern Post: invented, English.")
+    assert load_site_names(index) == {"lantern": "The Lantern Post"}
 
 
 def test_the_name_of_a_platform_is_not_that_of_an_outlet(index: Index) -> None:
