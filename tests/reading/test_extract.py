@@ -201,6 +201,19 @@ def test_the_publisher_is_the_name_of_the_site_and_no_copyright_notice(head: str
 
 
 @pytest.mark.parametrize(
+    ("declared", "expected"),
+    [
+        ("Lantern | All the gossip", "Lantern"),
+        (f"{TITLE} - Lantern", "Lantern"),
+        ("Wick - Flame", "Wick - Flame"),
+    ],
+)
+def test_the_publisher_has_no_slogan_or_headline_beside_its_name(declared: str, expected: str) -> None:
+    head = f'<meta property="og:site_name" content="{declared}"><meta name="application-name" content="lantern">'
+    assert extract_story(f"<html><head>{head}</head><body><h1>{TITLE}</h1>{BODY}</body></html>").publisher == expected
+
+
+@pytest.mark.parametrize(
     "name",
     [
         "Odalys Merrowick<span popover='hint'>Singer, 41</span>",
