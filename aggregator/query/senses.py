@@ -21,7 +21,7 @@ class Sense:
     """One meaning of a stem.
 
     forms: the words and expressions that have it. other_forms: those that usually mean something else.
-    headline_forms: words that have it only in a headline without any of the other forms.
+    headline_forms: those that have it only in a headline without any expression from the other forms.
     """
 
     forms: tuple[str, ...]
@@ -49,7 +49,8 @@ def keep_sense(node: Words | Phrase, sense: Sense) -> Node:
     evidence = [_match_any(sense.forms, node.field)]
     if sense.headline_forms and node.field != "body":
         in_headline = _match_any(sense.headline_forms, "title")
-        evidence.append(And((in_headline, Not(_match_any(sense.other_forms, "title")))))
+        other_expressions = [form for form in sense.other_forms if " " in form]
+        evidence.append(And((in_headline, Not(_match_any(other_expressions, "title")))))
     other_words = [form for form in (*sense.other_forms, *sense.headline_forms) if " " not in form]
     has_only_others = And((_match_any(other_words, node.field), *map(Not, evidence)))
     return And((node, Not(has_only_others)))
