@@ -36,7 +36,8 @@ def _group_tokens(tokens: list[str], lookup: Lookup) -> Iterator[str]:
         is_name = _recognizer(field, lookup)
         length = _longest_name(words, is_name)
         # In `-model NAME` and `title:model NAME`, the sign or the field is meant for the word.
-        may_have_title = field in PERSON_FIELDS or (not field and (position > 0 or prefix != "-"))
+        excludes_person = prefix == "-" and position > 0 and _starts_with_honorific(words, lookup)
+        may_have_title = field in PERSON_FIELDS or (not field and prefix != "-") or excludes_person
         if not length and is_name and may_have_title:
             length = _longest_name(words, partial(_is_titled_name, lookup, is_name))
         if not length:
@@ -55,6 +56,10 @@ def _longest_name(words: list[str], is_name: Callable[[str], object] | None) -> 
             if is_name(" ".join(words[:length])):
                 return length
     return 0
+
+
+def _starts_with_honorific(words: list[str], lookup: Lookup) -> bool:
+    return bool(words and lookup.is_honorific and lookup.is_honorific(words[0]))
 
 
 def _is_titled_name(lookup: Lookup, is_name: Callable[[str], object], text: str) -> bool:
