@@ -35,9 +35,11 @@ def _group_tokens(tokens: list[str], lookup: Lookup) -> Iterator[str]:
         field = prefix.strip("+-:").lower()
         is_name = _recognizer(field, lookup)
         length = _longest_name(words, is_name)
-        # In `-model NAME` and `title:model NAME`, the sign or the field is meant for the word.
-        excludes_person = prefix == "-" and position > 0 and _starts_with_honorific(words, lookup)
-        may_have_title = field in PERSON_FIELDS or (not field and prefix != "-") or excludes_person
+        # In `-model NAME`, `NOT model NAME` and `title:model NAME`, the operator or the field is meant for the word.
+        follows_not = position >= 2 and tokens[position - 2] == "NOT"
+        is_negated = prefix == "-" or follows_not
+        excludes_person = is_negated and not field and position > 0 and _starts_with_honorific(words, lookup)
+        may_have_title = field in PERSON_FIELDS or (not field and not is_negated) or excludes_person
         if not length and is_name and may_have_title:
             length = _longest_name(words, partial(_is_titled_name, lookup, is_name))
         if not length:

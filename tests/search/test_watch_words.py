@@ -140,6 +140,7 @@ def test_a_title_before_a_name_need_not_be_printed(index: Index, query: str, exp
         ("title:dame Zora Quill", "titled"),
         ("-dame Zora Quill", "plain"),
         ("buys -model Zora Quill", "titled plain"),
+        ("buys NOT model Zora Quill", "titled plain"),
         ("-ferry -reality Zora Quill", "plain"),
         ("reality Zora Quill", ""),
         ("film Zora Quill", ""),
