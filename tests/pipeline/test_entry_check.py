@@ -173,3 +173,11 @@ def test_an_earlier_edit_survives_a_change_of_cleaning(history):
 def test_an_old_text_that_a_changed_entry_still_has_is_kept_without_a_mark(history):
     history.crawl(cleaned_as(rss(), summary=CAPTION), rss(extra="<category>Boats</category>"))
     assert list_kinds(history.story) == list_kinds(history.replay()) == ["unverified"]
+
+
+@pytest.mark.parametrize("as_stored", [cleaned_as, without_checksum])
+def test_a_real_edit_after_a_change_of_cleaning_is_compared_with_the_newly_cleaned_text(history, as_stored):
+    edited = history.crawl(as_stored(rss(), summary=CAPTION), rss(), rss(ADDITION))
+    for story in (edited, history.replay(), history.replay(-1)):
+        assert [text.body for text in (*story.revisions, story)] == [SUMMARY, ADDITION]
+        assert list_kinds(story) == ["silent"]
