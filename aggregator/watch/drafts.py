@@ -26,15 +26,20 @@ def open_days(digests: DigestService) -> list[date]:
     return [*days, today + ONE_DAY]
 
 
-def change_clips(digests: DigestService, added: Collection[str], removed: Collection[str] = ()) -> None:
-    """Put events into the next digest, as many as fit, or take them out again."""
+def change_clips(
+    digests: DigestService, added: Collection[str], removed: Collection[str] = (), *, must_fit: bool = False
+) -> None:
+    """Put events into the next digest, as many as fit, or take them out again.
+
+    must_fit: raise BadInput, and change nothing, unless all fit.
+    """
     events = current_events(digests.index, (*added, *removed))
 
     def change(edits: DigestEdits) -> DigestEdits:
         for id in removed:
             edits = edits.unclip(events.get(id, id))
         for id in added:
-            if id in events and len(edits.edited_events) < MAX_KEPT_EVENTS:
+            if id in events and (must_fit or len(edits.edited_events) < MAX_KEPT_EVENTS):
                 edits = edits.add(events[id])
         return edits
 

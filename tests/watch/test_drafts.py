@@ -46,3 +46,12 @@ def test_only_known_events_are_clipped_and_only_up_to_the_limit(service, monkeyp
 def test_a_clip_that_is_already_in_a_digest_is_not_offered_again(service):
     change_clips(service, [QUAY.id])
     assert unused_clips(service, [QUAY.id, PORT.id]) == [PORT.id]
+
+
+def test_a_clip_that_must_fit_is_refused_by_a_full_digest(service, monkeypatch):
+    for module in ("watch.drafts", "digest.edits"):
+        monkeypatch.setattr(f"aggregator.{module}.MAX_KEPT_EVENTS", 1)
+    change_clips(service, [QUAY.id], must_fit=True)
+    with pytest.raises(BadInput, match="drop one first"):
+        change_clips(service, [PORT.id], must_fit=True)
+    assert list(load_edits(service.index, TODAY).added) == [QUAY.id]
