@@ -11,6 +11,7 @@ from aggregator.pipeline.crawl import (
     MAX_PENDING_BYTES_PER_SITE,
     _crawl_settings,
     build_plan,
+    check_fixed_schedules,
     crawl,
     select_sites,
     site_names,
@@ -43,7 +44,7 @@ def test_named_sites_are_selected_once_and_in_order(config: Config) -> None:
 
 def test_an_interval_for_an_unknown_site_is_rejected(config: Config) -> None:
     with pytest.raises(BadSetting, match="unknown site 'nowhere'"):
-        build_plan(config.model_copy(update={"every": {"nowhere": "1h"}}))
+        check_fixed_schedules(config.model_copy(update={"every": {"nowhere": "1h"}}))
 
 
 def test_several_sites_cannot_export_to_the_same_file(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -89,3 +89,10 @@ def test_a_second_broken_edit_is_logged_like_the_first(edit, settings, caplog):
         edit(line)
         settings.reload()
     assert caplog.text.count("the last good ones stay") == 2
+
+
+def test_reading_the_files_again_leaves_the_imported_settings_alone(edit, settings):
+    imported = sys.modules["settings"]
+    edit("PACE_MIN = '7m'")
+    settings.reload()
+    assert sys.modules["settings"] is imported

@@ -102,7 +102,7 @@ def only(prefix, result):
     ("outcome", "description"),
     [
         (only("", "never starts"), "no job has started"),
-        (only("", "breaks off"), "has failed every time"),
+        (only("", "breaks off"), "The scheduler's log has the errors"),
         (only("crawl", "never starts"), "no crawl has finished"),
         (only("crawl", "breaks off"), "no crawl has finished"),
         (only("alerts", "never starts"), "the job alerts is due"),

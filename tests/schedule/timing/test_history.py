@@ -16,7 +16,7 @@ def test_a_run_counts_as_failed_until_it_ends(index: Index, clock: FakeClock) ->
     assert history.get("digest") == JobRecord(NOON, NOON, "me", 1, failures=1, unfinished=1)
     clock.advance(minutes=1)
     history.record_end("digest", clock(), 1, "written", failed=False, rhythm=None)
-    assert history.all() == {"digest": JobRecord(NOON, NOON, "me", 1, clock(), "written")}
+    assert history.all() == {"digest": JobRecord(NOON, NOON, "me", 1, clock(), "written", succeeded=clock())}
 
 
 def test_a_success_resets_the_failure_count(index: Index) -> None:
