@@ -124,8 +124,8 @@ def _find_sources(passage: Passage, sentence: Span) -> Iterator[str]:
             yield "a quotation"
     text = passage.original[sentence.start : sentence.end]
     if speakers.INSIDER_SAYS.search(text):
-        yield "an insider"
+        yield "an unnamed source"
     if cues.FROM_DOCUMENT.search(text):
         yield "a document"
     if speakers.NAMED_SPEAKER.search(text):
-        yield "a named speaker"
+        yield "a named source"

@@ -180,4 +180,4 @@ def test_a_translation_does_not_count_as_new_material(outlets: Outlets) -> None:
         "contra. Una multitud la esperaba en la orilla con mantas, café caliente y una banda de música."
     )
     coverage = analyse_coverage("c", [make_people_com_story(), make_follow_up(1, body=spanish)], outlets)
-    assert coverage.timeline[1].reason == "came later, without a source of its own"
+    assert coverage.timeline[1].reason == "came later, and shows no source of its own"

@@ -86,3 +86,17 @@ def test_the_time_can_be_left_out_of_an_origin(outlets: Outlets, published_min: 
         reason = analyse_coverage("c", [first, *later], outlets).origin.reason
         assert reason != expected
         assert without_time(reason) == expected
+
+
+@pytest.mark.parametrize(
+    ("kind", "reason"),
+    [
+        ("named_person", "cites a named source directly"),
+        ("insider", "cites an unnamed source directly"),
+        ("social_post", "cites a social media post directly"),
+    ],
+)
+def test_an_outlets_own_source_is_described_in_plain_words(outlets: Outlets, kind: str, reason: str) -> None:
+    own_source = make_credit("", "Pier", kind=kind, self_credit=True)
+    later = make_report("pier/a", 30, unique_body("pier"), attributions=(own_source,))
+    assert last_verdict(outlets, make_report("quay/a", 0), later) == ("reports", reason)
