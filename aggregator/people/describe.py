@@ -1,5 +1,6 @@
 """Says which person of a name is meant, so that a reader can spot a story about a namesake."""
 
+from collections.abc import Sequence
 from datetime import UTC, date, datetime
 
 from aggregator.model import Person, TaggedPerson
@@ -30,3 +31,12 @@ def describe_tagged(person: TaggedPerson | Person, gazetteer: Gazetteer, today: 
     """Like `describe_person`, but only the name if the gazetteer has no entry with this id."""
     entry = gazetteer.entries.get(person.id)
     return describe_person(entry, today) if entry else person.name
+
+
+def describe_identity(occupations: Sequence[str], born: int | None, died: int | None) -> str:
+    """Return a phrase such as "singer and actor, born 1958". It is empty if nothing is known."""
+    nouns = [_NOUNS.get(occupation, occupation) for occupation in occupations if occupation != NO_OCCUPATION]
+    parts = [", ".join(nouns[:-1]) + " and " + nouns[-1]] if len(nouns) > 1 else nouns
+    if BAND not in occupations:
+        parts += [f"{event} {year}" for event, year in (("born", born), ("died", died)) if year]
+    return ", ".join(parts)

@@ -2,7 +2,7 @@ from datetime import date
 
 import pytest
 
-from aggregator.people.describe import describe_person
+from aggregator.people.describe import describe_identity, describe_person
 from aggregator.people.gazetteer.entry import Entry
 
 
@@ -23,3 +23,17 @@ def test_a_description_has_only_the_facts_that_may_be_shown(
 ) -> None:
     entry = Entry.of("mara-quill", "Mara Quill", (), occupations=occupations, born=born)
     assert describe_person(entry, date(2026, 3, 1)) == expected
+
+
+@pytest.mark.parametrize(
+    ("occupations", "born", "expected"),
+    [
+        (("singer", "actor", "dj"), 1958, "singer, actor and DJ, born 1958"),
+        (("reality",), None, "reality TV personality"),
+        (("other",), 1958, "born 1958"),
+        (("band",), 1994, "band"),
+        (("other",), None, ""),
+    ],
+)
+def test_an_identity_has_nouns_for_people(occupations: tuple[str, ...], born: int | None, expected: str) -> None:
+    assert describe_identity(occupations, born, None) == expected

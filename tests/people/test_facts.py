@@ -67,14 +67,14 @@ def get_relative(gazetteer: Gazetteer, slug: str, relative_id: str) -> RelatedPe
 @pytest.mark.parametrize(
     ("slug", "relative_id", "status", "description"),
     [
-        ("mara-quill", "otto-vane", "former", "former spouse, 1995\N{EN DASH}2001"),
+        ("mara-quill", "otto-vane", "former", "spouse, 1995\N{EN DASH}2001"),
         ("mara-quill", "ivo-rell", "unknown", "married in 2005"),
-        ("mara-quill", "ned-oss", "unknown", "a relationship began in 2020"),
-        ("otto-vane", "una-brack", "unknown", "a marriage, dates unknown"),
-        ("ada-thorne", "gil-thorne", "former", "former spouse, from 1970, died 2019"),
-        ("gil-thorne", "ada-thorne", "former", "former spouse, from 1970"),
-        ("fay-marsh", "eli-marsh", "former", "former spouse, from 1910"),
-        ("rex-dole", "tia-dole", "former", "former spouse, from 2010"),
+        ("mara-quill", "ned-oss", "unknown", "relationship began in 2020"),
+        ("otto-vane", "una-brack", "unknown", "spouse, past or present"),
+        ("ada-thorne", "gil-thorne", "former", "married in 1970, died 2019"),
+        ("gil-thorne", "ada-thorne", "former", "married in 1970"),
+        ("fay-marsh", "eli-marsh", "former", "married in 1910"),
+        ("rex-dole", "tia-dole", "former", "past marriage, from 2010"),
     ],
 )
 def test_a_shipped_relationship_is_never_shown_as_current(

@@ -239,7 +239,7 @@ def with_statements(entity: dict[str, Any], statements: str) -> dict[str, Any]:
     return entity
 
 
-CURRENT, UNKNOWN = "partner, since 2005, as of January 2027", "a relationship began in 2005"
+CURRENT, UNKNOWN = "partner, since 2005, as of January 2027", "relationship began in 2005"
 MARRIED = "spouse, since 2012, as of January 2027"
 
 
@@ -254,15 +254,15 @@ MARRIED = "spouse, since 2012, as of January 2027"
         ("partner Q22 2005; partner Q99 2005", "", UNKNOWN),
         ("partner Q22 2005; partner Q99", "", UNKNOWN),
         ("partner Q22 2005", "spouse Q99 2015", UNKNOWN),
-        ("partner Q22; spouse Q99 1999 2004", "", "a relationship, dates unknown"),
+        ("partner Q22; spouse Q99 1999 2004", "", "partner, past or present"),
         ("spouse Q22 2012; partner Q99 2020", "", "married in 2012"),
         ("partner Q22 2005 marriage; spouse Q22 2012", "", MARRIED),
         ("partner Q22 2005 ?; spouse Q22 2012", "partner Q21 2005 2012", MARRIED),
         ("spouse Q22 2012", "partner Q21 2005 ?", MARRIED),
         ("partner Q22 2012 2012; spouse Q22 2012", "", "married in 2012"),
         ("partner Q22 2005 marriage", "", UNKNOWN),
-        ("partner Q22 2005; spouse Q22 2012 2020", "", "former spouse, 2012\N{EN DASH}2020"),
-        ("partner Q22 2005 2010", "", "former partner, 2005\N{EN DASH}2010"),
+        ("partner Q22 2005; spouse Q22 2012 2020", "", "spouse, 2012\N{EN DASH}2020"),
+        ("partner Q22 2005 2010", "", "partner, 2005\N{EN DASH}2010"),
         ("spouse Q22 1999 2003; partner Q22 2005", "", CURRENT),
     ],
 )

@@ -61,6 +61,11 @@ def test_a_name_of_a_group_leads_to_its_page(index: Index) -> None:
         assert client.get(path).headers["location"] == "/celebrities/quill-family"
 
 
+def test_a_family_is_not_called_a_family_twice(index: Index) -> None:
+    (row,) = get_page(make_client_with(index), "/celebrities/mara-quill").xpath("//section[h2='Part of']//li")
+    assert get_text(row) == "The House of Quill"
+
+
 def test_main_events_are_the_heaviest_of_the_past_year(index: Index) -> None:
     main = ["Mara Quill wins the prize for her last album", "Mara Quill leaves her band after thirty years"]
     anecdotes = [

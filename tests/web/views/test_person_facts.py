@@ -62,15 +62,21 @@ def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(clie
     assert spouse.startswith("Ivo Rell married in 2005")
     assert "split after 21 years" in spouse
     assert "quaystreet, 20 November 2026" in spouse
-    assert former == "Otto Vane former spouse, 1995\N{EN DASH}2001"
+    assert former == "Otto Vane spouse, 1995\N{EN DASH}2001"
     assert mara["notice"].startswith("Unverified")
     assert mara["notice"] in get_text(page)
     assert "Mad Mara" not in get_text(page)
     assert not page.cssselect("meta[name=robots]")
     assert "Recent report “Ivo Rell, Star" in get_text(get_page(client, "/celebrities/ivo-rell"))
     assert get_json(client, "/celebrities/ivo-rell")["died"] is None
-    assert "born 1960, died 2020" in get_text(get_page(client, "/celebrities/otto-vane").cssselect("aside")[0])
-    assert "born" not in get_text(page.cssselect(".profile")[0])
+
+
+def test_a_page_says_who_the_person_is_below_the_name_and_links_to_the_source(client: TestClient) -> None:
+    page = get_page(client, "/celebrities/otto-vane")
+    (identity,) = page.cssselect(".profile .identity")
+    assert get_text(identity).endswith("born 1960, died 2020 (source)")
+    (notice,) = page.cssselect(identity.cssselect("a")[0].get("href"))
+    assert get_text(notice).startswith("Unverified")
 
 
 def test_a_minor_has_stories_only_and_is_neither_suggested_nor_trending(client: TestClient) -> None:
