@@ -27,7 +27,10 @@ def test_the_page_lists_the_turning_points_with_credited_headlines(client, threa
     assert "Headline by tattle" in get_text(page)
     points = page.cssselect("ol.timeline > li")
     assert [get_text(point.cssselect("h3")[0]) for point in (points[0], points[-1])] == [DIVORCE[5][1], DIVORCE[0][1]]
-    assert points[0].cssselect(".byline a")[0].get("href") == "https://news.example/divorce5"
+    assert [link.get("href") for link in points[0].cssselect(".byline a, h3 a")[:2]] == [
+        "/stories/divorce5",
+        "https://news.example/divorce5",
+    ]
     assert len(page.cssselect("details.collapsed li")) == 1
     assert page.cssselect("svg.bars rect")
     assert not page.cssselect("#corrections")

@@ -71,7 +71,7 @@ def test_two_sites_of_one_outlet_are_not_two_outlets(index: Index) -> None:
     client = load(
         index, make_report("quay", url="https://www.bbc.com/a"), make_report("port", url="https://www.bbc.co.uk/b")
     )
-    assert list_links(client, "a.outlet")[0][0] == "BBC"
+    assert get_text(get_page(client, "/").cssselect(".outlet")[0]) == "BBC"
     assert not list_links(client, ".outlets a")
 
 
@@ -87,9 +87,9 @@ def test_a_line_has_its_outlets_and_the_denial_of_its_headline(index: Index) -> 
     client = load(index, *make_top_events(), make_report("quay"), answer)
     (line,) = get_page(client, "/").cssselect(".rest li")
     assert [link.get("href") for link in line.cssselect("a")][:3] == [
-        "/clusters/quay",
         "https://quay.example/quay",
         answer.url,
+        "/clusters/quay",
     ]
     assert denial.sentence in get_text(line.cssselect(".denial")[0])
 
@@ -104,14 +104,14 @@ def test_a_line_is_in_the_readers_language_and_its_text_stays_text(index: Index)
     french = make_report("quai", title=HOSTILE, minutes=5, language="fr", url="javascript:alert(1)")
     client = load(index, *make_top_events(), make_report("quay"), french)
     client.headers["accept-language"] = "fr"
-    assert list_links(client, ".rest a")[:2] == [(HOSTILE, "/clusters/quay"), ("quai", "#")]
+    assert list_links(client, ".rest a")[0] == (HOSTILE, "/stories/quai")
 
 
 def test_marking_the_page_as_read_includes_its_lines(index: Index) -> None:
     client = load(index, *make_top_events(), make_report("quay"))
     values = [field.get("value") for field in get_page(client, "/").cssselect(".pages input[name=read]")]
     client.post("/reader", data={"read": values})
-    assert list_links(client, ".rest .seen > a") == [(TITLE, "/stories/quay")]
+    assert list_links(client, ".rest .seen > a") == [(TITLE, "https://quay.example/quay")]
 
 
 def test_tabs_appear_only_when_there_is_a_choice(index: Index) -> None:

@@ -99,10 +99,10 @@ def test_the_front_page_ranks_the_events_of_the_last_24_hours(client: TestClient
     page = get_page(client, "/")
     assert get_text(page.cssselect("h1")[0]) == "Friday, 20 November"
     assert list_headlines(page) == ["Odalys Merrowick opens a bakery", HOSTILE]
-    assert [link.get("href").split("/")[1] for link in page.cssselect("article h2 a")] == ["clusters", "stories"]
+    assert [link.get("href").split("/")[1] for link in page.cssselect("article .ours")] == ["clusters", "stories"]
     first, second = (get_text(element) for element in page.cssselect("article .byline"))
-    assert first == "quaystreet, first reported by Harbour <Post> Also: harbourpost 8 hours ago"
-    assert second == "quaystreet 8 hours ago"
+    assert first.startswith("quaystreet, first reported by Harbour <Post> Also: harbourpost 8 hours ago Full coverage")
+    assert second == f"quaystreet 8 hours ago Details: {HOSTILE}"
     time_element = page.cssselect("article time")[0]
     assert time_element.get("title") == "Friday, 20 November 2026, 12:00 UTC"
 
@@ -217,7 +217,7 @@ def test_pages_work_with_an_empty_index(index: Index) -> None:
 
 
 def test_a_story_page_shows_people_credits_duplicates_and_revisions(client: TestClient) -> None:
-    (link,) = get_page(client, "/search?q=bakery").cssselect("article.event h2 a")
+    (link,) = get_page(client, "/search?q=bakery").cssselect("article.event .ours")
     page = get_page(client, link.get("href"))
     main_text = get_text(page.cssselect("main")[0])
     for phrase in ("Credits Harbour <Post>", "main subject", "harbourpost"):
@@ -228,7 +228,7 @@ def test_a_story_page_shows_people_credits_duplicates_and_revisions(client: Test
 
 
 def test_the_page_of_a_duplicate_names_the_original(client: TestClient) -> None:
-    (link,) = get_page(client, "/search?q=bakery&site=harbourpost&copies=true").cssselect("article.event h2 a")
+    (link,) = get_page(client, "/search?q=bakery&site=harbourpost&copies=true").cssselect("article.event .ours")
     assert "A duplicate of a story at quaystreet" in get_text(get_page(client, link.get("href")))
 
 

@@ -83,7 +83,7 @@ def test_the_page_of_people_has_the_most_covered_with_their_main_story(index: In
     client = make_client(make_app(index))
     assert get_page(client, "/").xpath("//nav//a[.='People']/@href") == ["/celebrities"]
     page = get_page(client, "/celebrities?name=+")
-    assert [get_text(row) for row in page.cssselect(".roster li")] == [
+    assert [get_text(row).partition(" · ")[0] for row in page.cssselect(".roster li")] == [
         "Odalys Merrowick 1 story Odalys Merrowick opens a bakery quaystreet, 8 hours ago"
     ]
     assert [get_text(row) for row in page.cssselect(".names li")] == ["Tavian Brightwater 1 story"]

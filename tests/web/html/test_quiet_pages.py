@@ -35,7 +35,7 @@ def make_story_series(count: int, gap: timedelta) -> list[Story]:
 
 
 def test_a_card_links_to_its_outlet(index: Index) -> None:
-    assert [link.get("href") for link in load_and_get_page(index, "/", make_full_story()).cssselect("a.outlet")] == [
+    assert [link.get("href") for link in load_and_get_page(index, "/", make_full_story()).cssselect(".event h2 a")] == [
         make_full_story().url
     ]
 
