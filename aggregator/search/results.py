@@ -20,6 +20,7 @@ class SearchRequest:
     is_by_event: show one story for each event. Such a search has its own cursors.
     offers_near: if nothing matches, look for the nearest stories.
     offers_partial: if few stories match, add those that match parts of the query.
+    ranks_periods: by relevance, a search for a period without words begins with its most important events.
     """
 
     text: str
@@ -29,6 +30,7 @@ class SearchRequest:
     is_by_event: bool = False
     offers_near: bool = False
     offers_partial: bool = True
+    ranks_periods: bool = False
 
 
 @dataclass(frozen=True, slots=True)

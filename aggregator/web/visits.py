@@ -1,4 +1,4 @@
-"""Remembers in a cookie when a reader who follows people last visited the front page."""
+"""Remembers in a cookie when a reader last visited the front page."""
 
 import re
 from dataclasses import dataclass
