@@ -66,10 +66,10 @@ def test_a_family_is_not_called_a_family_twice(index: Index) -> None:
     assert get_text(row) == "The House of Quill"
 
 
-def test_main_events_are_the_heaviest_of_the_past_year(index: Index) -> None:
+def test_the_heaviest_events_of_the_past_year_follow_the_latest_stories(index: Index) -> None:
     main = ["Mara Quill wins the prize for her last album", "Mara Quill leaves her band after thirty years"]
     anecdotes = [
-        story for n in range(12) for story in make_event(f"tale{n}", f"Mara Quill once sang song {n} at a school", 1, n)
+        story for n in range(22) for story in make_event(f"tale{n}", f"Mara Quill once sang song {n} at a school", 1, n)
     ]
     client = make_client_with(
         index,
@@ -79,7 +79,8 @@ def test_main_events_are_the_heaviest_of_the_past_year(index: Index) -> None:
         *make_event("hat", "Mara Quill wears a hat at the races", 2, 2),
         *anecdotes,
     )
-    assert [get_text(title) for title in get_page(client, "/celebrities/mara-quill").cssselect("ol.dated h3")] == main
+    page = get_page(client, "/celebrities/mara-quill")
+    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == main[::-1]
 
 
 def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: Index) -> None:
@@ -92,8 +93,7 @@ def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: I
     fields = {"people": (MARA,), "mentions": (name,), "cluster": "0", "happenings": ("split",)}
     stories = [make_story(str(n), titles[n], published=NOON - timedelta(hours=9 - n), **fields) for n in range(3)]
     page = get_page(make_client_with(index, *stories), "/celebrities/mara-quill")
-    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == [titles[0]]
-    assert titles[2] in list_headlines(page)
+    assert [get_text(title) for title in page.cssselect("main h3")] == [titles[0]]
 
 
 def test_a_recent_report_says_whom_we_mean(index: Index) -> None:

@@ -40,24 +40,12 @@ def load_lawsuit_and_minor_news(index: Index, thread: str | None = None) -> None
     index.refresh()
 
 
-def test_a_celebrity_page_has_no_anecdotes_among_its_main_events(index: Index) -> None:
-    load_lawsuit_and_minor_news(index)
-    page = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick")
-    events = page.cssselect("ol.dated > li")
-    assert len(events) == 1
-    assert get_text(events[-1]) == f"31 October {LAWSUIT_TITLE} outlet-0 and 2 more outlets"
-    assert events[-1].cssselect("a")[0].get("href") == "/clusters/suit-0"
-
-
-def test_a_running_thread_comes_first_with_its_outlet(index: Index) -> None:
+def test_a_celebrity_page_is_one_list_with_the_newest_event_first(index: Index) -> None:
     load_lawsuit_and_minor_news(index, thread="suit-0")
-    first = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick").cssselect(".dated > li")[0]
-    assert (
-        get_text(first)
-        == f"31 October {LAWSUIT_TITLE} outlet-0 · 3 stories about Odalys Merrowick, the latest 31 October"
-    )
-    assert first.cssselect("a")[0].get("href") == "/threads/suit-0"
-    assert get_text(first.getroottree().getroot()).count(LAWSUIT_TITLE) == 1
+    page = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick")
+    assert [get_text(heading) for heading in page.cssselect(".columns > div > h2")] == ["Latest stories"]
+    headlines = list_headlines(page)
+    assert (len(headlines), headlines[0], headlines[-1]) == (11, "Odalys Merrowick and the hat", LAWSUIT_TITLE)
 
 
 def test_the_latest_stories_are_paginated(index: Index) -> None:

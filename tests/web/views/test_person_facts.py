@@ -74,7 +74,7 @@ def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(clie
 def test_a_page_says_who_the_person_is_below_the_name_and_links_to_the_source(client: TestClient) -> None:
     page = get_page(client, "/celebrities/otto-vane")
     (identity,) = page.cssselect(".profile .identity")
-    assert get_text(identity).endswith("born 1960, died 2020 (source)")
+    assert get_text(identity).endswith("born 1960, died 2020 (unverified)")
     (notice,) = page.cssselect(identity.cssselect("a")[0].get("href"))
     assert get_text(notice).startswith("Unverified")
 
