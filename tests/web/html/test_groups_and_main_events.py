@@ -1,5 +1,6 @@
 """The page of a group, a person's main events, and whom a recent report means."""
 
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -26,6 +27,7 @@ def make_client_with(index: Index, *stories: Story) -> TestClient:
         make_entry("Mara Quill", born=1958, occupations=("singer",)),
         make_entry("Pip Quill", born=2015),
         make_entry("Ivo Rell"),
+        make_entry("Una Brack", occupations=("politician",)),
     )
     family = Group.of("quill-family", "The House of Quill", (Alias("The Quills"),), "family", (MARA.id, PIP.id))
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
@@ -103,3 +105,20 @@ def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
     assert get_text(report).endswith(
         "may be about somebody else. This page is for Mara Quill, the singer born in 1958."
     )
+
+
+def test_the_most_covered_people_are_in_the_order_of_their_numbers_with_politicians_apart(index: Index) -> None:
+    client = make_client_with(
+        index,
+        *make_event("vote", "Una Brack calls a vote", 5, people=(make_named_person("Una Brack"),)),
+        *make_event("list", "The ten richest actors", 3, people=(replace(IVO, role="mention"),)),
+        *make_event("boat", "Mara Quill buys a boat in the harbour", 2),
+    )
+    page = get_page(client, "/celebrities")
+    rows = page.cssselect("#covered, #politicians, .roster li > p:first-child, .names li")
+    assert [get_text(row) for row in rows][1:] == [
+        "Ivo Rell 3 stories",
+        "Mara Quill 2 stories",
+        "Politicians",
+        "Una Brack 5 stories",
+    ]
