@@ -9,6 +9,7 @@ from aggregator.web.requests.dependencies import CurrentContext, ThreadId
 from aggregator.web.requests.forms import Form, OptionalSession, ReviewSession
 from aggregator.web.requests.parameters import SearchParams
 from aggregator.web.views import followed, threads
+from aggregator.web.views.hidden_outlets import OutletFilter
 
 router = APIRouter(include_in_schema=False, default_response_class=HTMLResponse)
 
@@ -25,7 +26,7 @@ def thread_page(key: ThreadId, context: CurrentContext, reader: CurrentReader, s
         "thread",
         context,
         reader=reader,
-        thread=thread,
+        thread=OutletFilter(context, reader.hidden).filter_thread(thread),
         params=params,
         # After a merge, the reader's lists still have the old id.
         search_key=next((search for search, id in followed_ids.items() if id == key), followed.search_key(params)),
