@@ -70,7 +70,7 @@ def get_relative(gazetteer: Gazetteer, slug: str, relative_id: str) -> RelatedPe
         ("mara-quill", "otto-vane", "former", "spouse, 1995\N{EN DASH}2001"),
         ("mara-quill", "ivo-rell", "unknown", "married in 2005"),
         ("mara-quill", "ned-oss", "unknown", "relationship began in 2020"),
-        ("otto-vane", "una-brack", "unknown", "spouse, past or present"),
+        ("otto-vane", "una-brack", "unknown", "listed as spouse"),
         ("ada-thorne", "gil-thorne", "former", "married in 1970, died 2019"),
         ("gil-thorne", "ada-thorne", "former", "married in 1970"),
         ("fay-marsh", "eli-marsh", "former", "married in 1910"),
