@@ -53,7 +53,7 @@ def list_outlets(context: AppContext, active: Iterable[FacetCount], chosen: str 
 def match_outlet(context: AppContext, name: str) -> Node:
     """Return a query for the stories of all sites of an outlet. Raises BadInput if it has none."""
     sites = set(find_sites(context.index, name)).intersection(context.index.sites())
-    if not sites:
+    if not sites or not normalise_name(name):
         raise BadInput(f"No story is from an outlet named {name!r}. Choose one under Filter on the front page")
     for outlet in set(map(context.site_name, sites)):
         sites.update(_sites_by_name(context).get(normalise_name(outlet), ()))
@@ -77,6 +77,6 @@ def _sites_by_name(context: AppContext) -> Mapping[str, Sequence[str]]:
         sites = {name: set(sites) for name, sites in map_names_to_sites(context.index).items()}
         for site in _named_sites(context):
             sites.setdefault(normalise_name(context.site_name(site)), set()).add(site)
-        return {name: sorted(named) for name, named in sites.items()}
+        return {name: sorted(named) for name, named in sites.items() if name}
 
     return context.cache.get_or_set("sites by name", NAMES_TTL_S, load, allow_stale=True)

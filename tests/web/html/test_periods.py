@@ -164,7 +164,9 @@ def test_a_month_reads_no_more_than_a_day_and_its_filters_stay_exact(
     assert 0 < len(read) <= DAY_BUDGET.max_stories
     assert dateline.endswith("smaller ones are left out")
     assert read_headlines(client, "/?since=31+days+ago&site=pier") == [PRIZE]
-    assert read_headlines(client, "/?since=31+days+ago&missed_by=port") == []
+    page = get_page(client, "/?since=31+days+ago&missed_by=port")
+    assert list_headlines(page) == []
+    assert "Only the biggest events were checked" in get_text(page.cssselect(".empty-state")[0])
 
 
 def test_the_filter_shows_what_an_outlet_has_not_covered(week: TestClient) -> None:
@@ -189,8 +191,9 @@ def test_an_earlier_story_or_a_duplicate_covers_an_event(index: Index) -> None:
     assert read_headlines(client, "/?missed_by=pier") == [BOAT]
 
 
-def test_an_unknown_outlet_has_not_missed_everything(week: TestClient) -> None:
-    response = week.get("/", params={"missed_by": HOSTILE[:200]})
+@pytest.mark.parametrize("name", [HOSTILE[:200], " "])
+def test_an_unknown_outlet_has_not_missed_everything(week: TestClient, name: str) -> None:
+    response = week.get("/", params={"missed_by": name})
     assert response.status_code == 400
     assert HOSTILE[:200] not in response.text
 
