@@ -1,11 +1,10 @@
 """The period that a reader has chosen for the front page or the list of people."""
 
-from dataclasses import dataclass, field, replace
-from datetime import date, datetime, time, timedelta
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
 
 from aggregator.query.nodes import Between
 from aggregator.text.days import Clock
-from aggregator.web.html.times import day_form, format_time
 from aggregator.web.requests.parameters import TimeRangeParams
 
 ONE_TICK = timedelta(microseconds=1)
@@ -13,20 +12,20 @@ ONE_TICK = timedelta(microseconds=1)
 
 @dataclass(frozen=True, slots=True)
 class ChosenPeriod:
-    """A period with a start.
+    """A period with a start. last_day: None if it has no end."""
 
-    title: such as "Since Friday, 25 December". last_day: None if the period has no end.
-    Periods are equal if they have the same title and days, so that "3 days ago" can be the key of a cache.
-    """
-
-    between: Between = field(compare=False)
-    title: str
+    start: datetime
+    end: datetime | None
     first_day: date
     last_day: date | None
 
+    def between(self, clock: Clock) -> Between:
+        """Return a query for the stories of the period."""
+        return Between(self.start, self.end, zone=clock.zone)
+
     def single_day(self, clock: Clock) -> date | None:
         """Return the day, if the period is exactly one day of the calendar."""
-        return self.first_day if self.between == Between(*clock.span(self.first_day)) else None
+        return self.first_day if (self.start, self.end) == clock.span(self.first_day) else None
 
 
 def choose_period(params: TimeRangeParams, clock: Clock) -> ChosenPeriod | None:
@@ -35,35 +34,15 @@ def choose_period(params: TimeRangeParams, clock: Clock) -> ChosenPeriod | None:
     Without `since`, it begins at the last midnight before `until`.
     """
     between = params.between(clock)
-    if between.start:  # titles, which tell periods apart, have no seconds
-        between = replace(between, start=between.start.replace(second=0, microsecond=0))
-    if between.end is None:
-        if between.start is None:
-            return None
-        title = f"Since {_describe(between.start, clock)}"
-        return ChosenPeriod(between, title, _local_day(between.start, clock), None)
-
-    last_day = _local_day(between.end - ONE_TICK, clock)
-    last_midnight, _ = clock.span(last_day)
-    start = between.start or last_midnight
-    last = last_midnight if _is_midnight(between.end, clock) else between.end
-    title = _describe(start, clock)
-    if last != start:
-        title += f" to {_describe(last, clock)}"
-    return ChosenPeriod(Between(start, between.end, zone=clock.zone), title, _local_day(start, clock), last_day)
-
-
-def _describe(when: datetime, clock: Clock) -> str:
-    """Return the day, with the time unless it is midnight."""
-    form = "{weekday}, " + day_form(when.astimezone(clock.zone), clock)
-    if not _is_midnight(when, clock):
-        form += ", {clock} {zone}"
-    return format_time(when, clock, form)
+    last_day = _local_day(between.end - ONE_TICK, clock) if between.end else None
+    if between.start:
+        start = between.start.replace(second=0, microsecond=0)  # so that "3 days ago" can be cached for a minute
+    elif last_day:
+        start, _ = clock.span(last_day)
+    else:
+        return None
+    return ChosenPeriod(start, between.end, _local_day(start, clock), last_day)
 
 
 def _local_day(when: datetime, clock: Clock) -> date:
     return when.astimezone(clock.zone).date()
-
-
-def _is_midnight(when: datetime, clock: Clock) -> bool:
-    return when.astimezone(clock.zone).time() == time()
