@@ -19,7 +19,15 @@ from tests.support.web import NOW, get_page, get_text, list_headlines, make_app_
 
 MARA, PIP, IVO = map(make_named_person, ("Mara Quill", "Pip Quill", "Ivo Rell"))
 TITLES = {"quay": "Mara Quill buys a boat in the harbour", "port": "Mara Quill buys a red boat at an auction"}
-LISTS = ("/", "/search?q=boat", "/celebrities", "/celebrities/quill-family", "/clusters/quay", "/threads/boats")
+LISTS = (
+    "/",
+    "/search?q=boat",
+    "/celebrities",
+    "/celebrities/quill-family",
+    "/celebrities/mara-quill",
+    "/clusters/quay",
+    "/threads/boats",
+)
 
 
 def make_report(id: str, title: str, site: str, **fields: Any) -> Story:
@@ -93,6 +101,16 @@ def test_a_muted_group_is_gone_except_from_its_own_page(index: Index) -> None:
     assert "Quill" not in get_text(get_page(client, "/celebrities"))
     assert "Unmute The House of Quill" in get_text(get_page(client, "/"))
     assert PONY.title in list_headlines(get_page(client, "/celebrities/quill-family"))
+
+
+@pytest.mark.parametrize(("others", "headlines"), [(1, []), (5, [FILM.title])])
+def test_a_stray_story_about_a_muted_person_hides_no_large_event(
+    index: Index, others: int, headlines: list[str]
+) -> None:
+    reports = [make_report(f"film{n}", FILM.title, f"site{n}", people=(IVO,), cluster="film0") for n in range(others)]
+    stray = make_report("stray", "Mara Quill stays at home", "quay", cluster="film0")
+    client = make_reader(index, [*reports, stray], mutes="quill-family")
+    assert list_headlines(get_page(client, "/")) == headlines
 
 
 def test_a_followed_member_stays_when_the_group_is_muted(index: Index) -> None:
