@@ -8,7 +8,7 @@ from lxml import html
 
 from aggregator.config import Config
 from aggregator.index import Index
-from aggregator.model import Evidence, Story
+from aggregator.model import Attribution, Evidence, Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
 from aggregator.service.context import AppContext
@@ -106,3 +106,10 @@ def test_a_button_of_the_report_form_overrides_its_dates(index: Index) -> None:
         index, f"/report?celebrity={ODALYS.id}&since=2026-01-01&until=2026-01-02&preset=last+month", make_full_story()
     )
     assert "1 to 31 October 2026" in get_text(page)
+
+
+def test_a_story_does_not_list_its_own_outlet_among_its_credits(index: Index) -> None:
+    own = Attribution("Quay Street", "insider", 0, 4, "name", self_credit=True)
+    story = replace(make_full_story(), attributions=(own, Attribution("Glimmer Weekly", "insider", 0, 4, "name")))
+    page = load_and_get_page(index, f"/stories/{story.id}", story)
+    assert [get_text(row) for row in page.cssselect("#credits + ul li")] == ["Glimmer Weekly"]

@@ -155,10 +155,10 @@ def test_a_story_links_to_its_cluster(wedding_client: TestClient) -> None:
 
 def test_search_results_show_how_many_other_outlets_cover_the_event(wedding_client: TestClient) -> None:
     page = get_page(wedding_client, "/search?q=lighthouse")
-    (link,) = page.cssselect(".byline > a")
+    (link,) = page.cssselect(".byline > a:not(.ours)")
     assert link.get("href") == f"/clusters/{FIRST.id}#timeline"
     assert get_text(link) == f"+2 outlets: {get_text(page.cssselect('article h2')[0])}"
-    links = get_page(wedding_client, "/search?q=lighthouse&stories=true").cssselect(".byline > a")
+    links = get_page(wedding_client, "/search?q=lighthouse&stories=true").cssselect(".byline > a:not(.ours)")
     assert sorted(map(get_text, links)) == sorted(f"+2 outlets: {story.title}" for story in (FIRST, SECOND))
 
 
