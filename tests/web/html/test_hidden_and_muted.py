@@ -132,3 +132,38 @@ def test_the_teaser_of_yesterdays_digest_has_no_muted_headline(index: Index) -> 
     assert older.title in client.get("/").text
     client.post("/reader", data={"mutes": f"+{MARA.id}"})
     assert older.title not in client.get("/").text
+
+
+def test_muting_a_group_keeps_what_a_followed_member_does_with_the_others(index: Index) -> None:
+    both = make_report("duet", "Pip Quill sings a duet with Mara Quill", "quay", people=(PIP, MARA))
+    client = make_reader(index, [*BOAT, both], mutes="quill-family", follows=PIP.id)
+    for path in ("/", "/search?q=today"):
+        assert list_headlines(get_page(client, path)) == [both.title]
+    client.post("/reader", data={"mutes": f"+{MARA.id}"})
+    for path in ("/", "/search?q=today"):
+        assert list_headlines(get_page(client, path)) == []
+
+
+@pytest.mark.parametrize("path", ["/", "/?since=monday"])
+@pytest.mark.parametrize("lists", [{"mutes": "quill-family"}, {"muted_threads": "boats"}])
+def test_a_page_that_mutes_have_emptied_says_so_and_can_undo_them(
+    index: Index, path: str, lists: dict[str, str]
+) -> None:
+    client = make_reader(index, BOAT, **lists)
+    page = get_page(client, path)
+    assert get_text(page.cssselect(".empty-state h2")[0]) == "You have hidden or muted all of these events"
+    (undo,) = page.cssselect("[aria-labelledby=hidden] button")
+    client.post("/reader", data={undo.get("name"): undo.get("value")})
+    assert list_headlines(get_page(client, path))
+
+
+def test_the_download_of_a_digest_follows_a_group_like_its_page(index: Index) -> None:
+    others = [
+        make_report(f"film{n}{site}", f"Studio{n} shows film{n}", site, people=(), cluster=f"film{n}a")
+        for n in range(15)
+        for site in "abcd"
+    ]
+    path = f"/digests/{NOON.date()}/download?format=json"
+    client = make_reader(index, [*others, PONY], follows="quill-family")
+    assert PONY.title in client.get(f"/digests/{NOON.date()}").text
+    assert [brief["title"] for brief in client.get(path).json()["watched"]] == [PONY.title]

@@ -212,3 +212,16 @@ def test_a_name_in_quotes_or_with_an_operator_is_only_a_word(week: TestClient, w
 def test_no_link_leads_to_an_outlet_without_stories_in_the_period(week: TestClient) -> None:
     assert read_headlines(week, "/search?q=quay+today") == [GARDEN]
     assert find_link(week, "/search?q=quay+today", "from quay") is None
+
+
+def test_the_starred_events_are_not_said_to_be_missed(week: TestClient) -> None:
+    week.post("/reader", data={"starred": "+boat"})
+    assert "no story by" in week.get("/?since=monday&missed_by=quay").text
+    starred = get_page(week, "/?since=monday&missed_by=quay&show=starred")
+    assert list_headlines(starred) == [BOAT]
+    assert "no story by" not in get_text(starred)
+
+
+def test_a_day_of_another_year_has_its_year(week: TestClient) -> None:
+    page = get_page(week, "/?since=2025-03-03&until=2025-03-03")
+    assert get_text(page.cssselect("h1")[0]) == "Monday, 3 March 2025"
