@@ -1,7 +1,7 @@
 """A small versioned key-value store for everything that is neither a story nor a page: watches, API keys, leases."""
 
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol
 
@@ -39,6 +39,10 @@ class KeyValueStore(Protocol):
 
     def get_entry(self, kind: str, key: str) -> StoreEntry | None:
         """Return the entry, or None if there is none."""
+        ...
+
+    def get_entries(self, kind: str, keys: Sequence[str]) -> dict[str, StoreEntry]:
+        """Return the entries that exist, by key, in one request."""
         ...
 
     def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> StoreEntry | None:

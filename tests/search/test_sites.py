@@ -7,9 +7,17 @@ import pytest
 from aggregator.index import Index, Search
 from aggregator.query.parser import parse
 from aggregator.search.lookup import build_lookup
-from aggregator.search.sites import add_publishers, find_sites, load_site_names, name_from_docstring, store_site_names
+from aggregator.search.sites import (
+    add_publishers,
+    add_stored_publishers,
+    find_sites,
+    load_site_names,
+    name_from_docstring,
+    store_site_names,
+)
 from aggregator.text.days import Clock
 from tests.support.newsroom import make_full_story
+from tests.support.stories import make_story
 
 
 @pytest.fixture
@@ -62,3 +70,9 @@ def test_a_story_without_a_publisher_gets_the_name_of_its_site() -> None:
 def test_the_title_of_a_spec_ends_at_its_colon() -> None:
     assert name_from_docstring("The Lantern Post: invented, English.\n\n    More of it.") == "The Lantern Post"
     assert name_from_docstring(None) == ""
+
+
+def test_the_stored_names_are_added_where_a_story_has_no_publisher(index: Index) -> None:
+    store_site_names(index, {"quay": "The Quay"})
+    stories = [make_story("a", "A boat", site="quay", publisher=name) for name in ("Quay Street", None)]
+    assert [story.publisher for story in add_stored_publishers(index, stories)] == ["Quay Street", "The Quay"]
