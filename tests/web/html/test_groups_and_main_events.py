@@ -1,5 +1,6 @@
 """The page of a group, a person's main events, and whom a recent report means."""
 
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -26,6 +27,7 @@ def make_client_with(index: Index, *stories: Story) -> TestClient:
         make_entry("Mara Quill", born=1958, occupations=("singer",)),
         make_entry("Pip Quill", born=2015),
         make_entry("Ivo Rell"),
+        make_entry("Una Brack", occupations=("politician",)),
     )
     family = Group.of("quill-family", "The House of Quill", (Alias("The Quills"),), "family", (MARA.id, PIP.id))
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
@@ -61,10 +63,15 @@ def test_a_name_of_a_group_leads_to_its_page(index: Index) -> None:
         assert client.get(path).headers["location"] == "/celebrities/quill-family"
 
 
-def test_main_events_are_the_heaviest_of_the_past_year(index: Index) -> None:
+def test_a_family_is_not_called_a_family_twice(index: Index) -> None:
+    (row,) = get_page(make_client_with(index), "/celebrities/mara-quill").xpath("//section[h2='Part of']//li")
+    assert get_text(row) == "The House of Quill"
+
+
+def test_the_heaviest_events_of_the_past_year_follow_the_latest_stories(index: Index) -> None:
     main = ["Mara Quill wins the prize for her last album", "Mara Quill leaves her band after thirty years"]
     anecdotes = [
-        story for n in range(12) for story in make_event(f"tale{n}", f"Mara Quill once sang song {n} at a school", 1, n)
+        story for n in range(22) for story in make_event(f"tale{n}", f"Mara Quill once sang song {n} at a school", 1, n)
     ]
     client = make_client_with(
         index,
@@ -74,7 +81,8 @@ def test_main_events_are_the_heaviest_of_the_past_year(index: Index) -> None:
         *make_event("hat", "Mara Quill wears a hat at the races", 2, 2),
         *anecdotes,
     )
-    assert [get_text(title) for title in get_page(client, "/celebrities/mara-quill").cssselect("ol.dated h3")] == main
+    page = get_page(client, "/celebrities/mara-quill")
+    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == main[::-1]
 
 
 def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: Index) -> None:
@@ -87,8 +95,7 @@ def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: I
     fields = {"people": (MARA,), "mentions": (name,), "cluster": "0", "happenings": ("split",)}
     stories = [make_story(str(n), titles[n], published=NOON - timedelta(hours=9 - n), **fields) for n in range(3)]
     page = get_page(make_client_with(index, *stories), "/celebrities/mara-quill")
-    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == [titles[0]]
-    assert titles[2] in list_headlines(page)
+    assert [get_text(title) for title in page.cssselect("main h3")] == [titles[0]]
 
 
 def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
@@ -98,3 +105,20 @@ def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
     assert get_text(report).endswith(
         "may be about somebody else. This page is for Mara Quill, the singer born in 1958."
     )
+
+
+def test_the_most_covered_people_are_in_the_order_of_their_numbers_with_politicians_apart(index: Index) -> None:
+    client = make_client_with(
+        index,
+        *make_event("vote", "Una Brack calls a vote", 5, people=(make_named_person("Una Brack"),)),
+        *make_event("list", "The ten richest actors", 3, people=(replace(IVO, role="mention"),)),
+        *make_event("boat", "Mara Quill buys a boat in the harbour", 2),
+    )
+    page = get_page(client, "/celebrities")
+    rows = page.cssselect("#covered, #politicians, .roster li > p:first-child, .names li")
+    assert [get_text(row) for row in rows][1:] == [
+        "Ivo Rell 3 stories",
+        "Mara Quill 2 stories",
+        "Politicians",
+        "Una Brack 5 stories",
+    ]

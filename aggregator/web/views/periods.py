@@ -1,0 +1,48 @@
+"""The period that a reader has chosen for the front page or the list of people."""
+
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+
+from aggregator.query.nodes import Between
+from aggregator.text.days import Clock
+from aggregator.web.requests.parameters import TimeRangeParams
+
+ONE_TICK = timedelta(microseconds=1)
+
+
+@dataclass(frozen=True, slots=True)
+class ChosenPeriod:
+    """A period with a start. last_day: None if it has no end."""
+
+    start: datetime
+    end: datetime | None
+    first_day: date
+    last_day: date | None
+
+    def between(self, clock: Clock) -> Between:
+        """Return a query for the stories of the period."""
+        return Between(self.start, self.end, zone=clock.zone)
+
+    def single_day(self, clock: Clock) -> date | None:
+        """Return the day, if the period is exactly one day of the calendar."""
+        return self.first_day if (self.start, self.end) == clock.span(self.first_day) else None
+
+
+def choose_period(params: TimeRangeParams, clock: Clock) -> ChosenPeriod | None:
+    """Return the period from `since` to `until`, or None without either. Raises BadInput.
+
+    Without `since`, it begins at the last midnight before `until`.
+    """
+    between = params.between(clock)
+    last_day = _local_day(between.end - ONE_TICK, clock) if between.end else None
+    if between.start:
+        start = between.start.replace(second=0, microsecond=0)  # so that "3 days ago" can be cached for a minute
+    elif last_day:
+        start, _ = clock.span(last_day)
+    else:
+        return None
+    return ChosenPeriod(start, between.end, _local_day(start, clock), last_day)
+
+
+def _local_day(when: datetime, clock: Clock) -> date:
+    return when.astimezone(clock.zone).date()
