@@ -152,6 +152,14 @@ def test_a_single_job_that_keeps_failing_is_a_finding_until_it_succeeds(room, jo
     assert list_findings() == []
 
 
+def test_a_schedule_that_cannot_be_computed_is_an_outage(room):
+    room.index.put_entry("pace", "alerts", {"began": "damaged"}, None)
+    for _ in range(2):
+        room.monitor.check()
+        room.sleep(minutes=15)
+    assert "cannot find out which jobs are due" in room.messages()[0]["cause"]
+
+
 def test_quiet_hours_raise_no_alarm(room):
     room.config = room.config.model_copy(update={"quiet_hours": "07-11", "jobs": {}})
     room.work(6)
