@@ -3,9 +3,11 @@
 It is kept in the key-value store, so any process can continue the work of one that was killed.
 """
 
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 
+from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.model import from_dict, to_dict
 from aggregator.query.nodes import Exact, Node, Phrase, any_of
@@ -64,8 +66,9 @@ def has_version_changed(store: Index) -> bool:
 
 def record_version_if_new(index: Index) -> None:
     """Note that this version tags the first stories of an index, so that they are not taken for older ones."""
-    if index.get_entry(*VERSION_ENTRY) is None and not index.sites():
-        index.put_entry(*VERSION_ENTRY, {"version": __version__}, None)
+    with suppress(IndexUnavailable):  # without the note, the stories are only tagged once more
+        if index.get_entry(*VERSION_ENTRY) is None and not index.sites():
+            index.put_entry(*VERSION_ENTRY, {"version": __version__}, None)
 
 
 def queue_version_change(store: Index) -> None:
