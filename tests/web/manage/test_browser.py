@@ -31,7 +31,7 @@ def test_a_user_signs_in_adds_a_watch_gets_its_mail_and_unsubscribes(
     keyboard.activate(page.locator("a[href^='/watches/new']"))
     keyboard.snapshot()
     keyboard.sign_in(index)
-    expect(page.get_by_role("link", name="quay tells")).to_be_visible()
+    expect(page.get_by_role("link", name="quay tells", exact=True)).to_be_visible()
     keyboard.snapshot()
     keyboard.type("Send to", "ada@example.org")
     keyboard.press("button", "Save the watch")

@@ -37,7 +37,11 @@ def test_the_form_is_filled_in_and_shows_what_last_week_would_have_sent(user: Fo
         "Friday 20 November, 08:00",
         "Thursday 19 November, 12:00 Urgent",
     ]
-    assert [get_text(link) for link in page.cssselect(".preview li a")] == ["quay tells", HOSTILE, lawsuit.title]
+    headlines = ["quay tells", HOSTILE, lawsuit.title]
+    assert [get_text(link) for link in page.cssselect(".preview li a.serif")] == headlines
+    assert [get_text(link) for link in page.cssselect(".preview li a.ours")] == [
+        f"Details: {headline}" for headline in headlines
+    ]
     page = user.press(page, "Update the preview", pace="hourly", quiet="11-17")
     assert "3 events in 1 message" in get_text(page)
     assert "One report, for 9 to 15 November 2026" in get_text(user.press(page, "Update the preview", pace="weekly"))
