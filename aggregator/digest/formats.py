@@ -9,7 +9,10 @@ Format = Literal["html", "markdown", "text", "json", "atom"]
 
 @dataclass(frozen=True, slots=True)
 class FileFormat:
-    """title: what the web pages call it. suffix: of the files that we write. other_suffixes: that users may write."""
+    """A file format in which a digest can be written.
+
+    The web pages show its `title`. Our files end in `suffix`, and a user's file may also end in `other_suffixes`.
+    """
 
     title: str
     media_type: str

@@ -18,9 +18,9 @@ log = logging.getLogger(__name__)
 
 
 class LivePlan:
-    """Raises BadSetting if the settings are invalid from the start.
+    """Keeps the scheduler's plan up to date while the sites and the settings are edited.
 
-    settings: for the scheduler's jobs.
+    The scheduler's jobs use its `settings`. Creating it raises BadSetting if the settings are already invalid.
     """
 
     def __init__(self, config: Config) -> None:

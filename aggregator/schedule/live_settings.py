@@ -1,7 +1,7 @@
 """Keeps a running scheduler and its jobs on the same settings while somebody edits them.
 
-Each job imports the settings anew. So the scheduler reads them again too, and if they cannot be used as they are, it
-gives each job the values that it goes on using itself.
+Each job imports the settings when it starts, so the scheduler reloads them too. If the edited settings cannot be used,
+the scheduler passes the values that it is still using to each job.
 """
 
 import logging

@@ -25,7 +25,7 @@ HUNG_AFTER = timedelta(hours=3)  # CRAWL_LIMIT_S doesn't apply to cron, whose cr
 
 
 class Overdue(NamedTuple):
-    """description: what has not happened since that time."""
+    """Scheduled work that is late. The description says what has not happened, and `since` says since when."""
 
     since: datetime
     description: str

@@ -16,7 +16,11 @@ MAX_RECIPIENTS = 200
 
 @dataclass(frozen=True, slots=True)
 class DigestRecipient:
-    """added_by: the name of a key. first_day: that of its first digest; None until the address has confirmed."""
+    """A mail address that an editor has added to the digest.
+
+    `added_by` is the name of the editor's key. `first_day` is the day of the first digest that the address gets, or
+    None until the address is confirmed.
+    """
 
     address: str
     added_by: str

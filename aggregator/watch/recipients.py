@@ -32,7 +32,7 @@ def confirm_address(index: Index, address: str) -> MailConsent:
 def start_digest(digests: DigestService, address: str, *, has_returned: bool = False) -> None:
     """Let a waiting recipient get the next digest that goes out, and no earlier one. Other addresses are ignored.
 
-    has_returned: it has subscribed again, so it starts anew, without the days that it missed.
+    Pass `has_returned` if the recipient has subscribed again. It doesn't get the days that it missed.
     """
     recipient = find_recipient(digests.index, parse_channel(f"mail:{address}"))
     if recipient is None or (recipient.first_day and not has_returned):

@@ -77,7 +77,7 @@ def load_state(store: KeyValueStore) -> SchedulerState | None:
 
 
 def save_state(store: KeyValueStore, state: SchedulerState) -> None:
-    """Raises IndexUnavailable."""
+    """Store the scheduler's state in place of the previous one. Raises IndexUnavailable."""
     update_entry(store, SCHEDULER_KIND, KEY, lambda _: to_dict(state))
 
 
