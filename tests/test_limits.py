@@ -1,4 +1,4 @@
-"""The table of limits in docs/operations.md matches the constants in the program."""
+"""The table of limits in docs/limits.md matches the constants in the program."""
 
 import re
 from pathlib import Path
@@ -6,7 +6,7 @@ from pkgutil import resolve_name
 
 import pytest
 
-TABLE = (Path(__file__).parent.parent / "docs" / "operations.md").read_text(encoding="utf-8").partition("## Limits")[2]
+TABLE = (Path(__file__).parent.parent / "docs" / "limits.md").read_text(encoding="utf-8")
 ROWS = re.findall(r"^\| ([^|]+) \| (\d+(?:,\d{3})*)[^|]* \| `([\w.]+)\.([A-Z_]+)` \|$", TABLE, re.MULTILINE)
 
 
