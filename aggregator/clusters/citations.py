@@ -24,7 +24,7 @@ def cite(story: Story) -> Citation | None:
     """The evidence of a story with its outlet and time. None if it has none."""
     if story.evidence is None:
         return None
-    return Citation(story.evidence, story.id, story.site, story.url, story.time)
+    return Citation(story.evidence, story.id, story.site, story.url, story.time, evidence_start=story.evidence_start)
 
 
 def is_headline_on_record(evidence: Evidence) -> bool:

@@ -40,7 +40,7 @@ def _label(entry: TimelineEntry) -> str:
     title = entry.title
     if len(title) > MAX_TITLE_CHARS:
         title = f"{title[: MAX_TITLE_CHARS - 1]}…"
-    return f"{_escape(entry.name)} · {entry.role}<br/>{_escape(title)}"
+    return f"{_escape(entry.name)}<br/>{_escape(title)}"
 
 
 def _arrow(edge: GraphEdge) -> str:

@@ -1,7 +1,8 @@
 """Finds where the news of an event came from.
 
-An outlet "had it first" only if another outlet credits it or a canonical link names it. Publication times alone prove
-too little, because we don't crawl every outlet: they give the "earliest we saw".
+An outlet is the origin only if another outlet credits it or a canonical link names it. Readers are told that it "had it
+first" only if two outlets credit it, because one credit may be for a detail. Publication times alone prove too little,
+because we don't crawl every outlet: they give the "earliest we saw".
 """
 
 import math
@@ -21,6 +22,7 @@ MIN_RELATIVE_SIMILARITY = 0.6  # a story less similar to the rest than this shar
 MAX_CRAWL_DELAY = timedelta(hours=1)  # if stories were fetched later than this, fetch times say nothing about order
 MIN_SHARE_CITING_POST = 1 / 3
 MAX_NAMED_OUTLETS = 4
+MIN_CREDITING_OUTLETS = 2  # for the words "had it first"
 UNCLEAR = "It is not clear who had it first: "
 _TIME_PHRASE = re.compile(r"(?:,| on \d\d? [A-Z][a-z]+)(?: (?:seen )?at \d\d:\d\d)?(?=;|$)")  # from `_describe_time`
 
@@ -123,10 +125,21 @@ def _credited_origin(outlet: str, crediting: Crediting, reports: Sequence[Outlet
     creditors = crediting[outlet]
     report = next((report for report in reports if report.outlet == outlet), None)
     if report is None or any(creditor.time.is_surely_before(report.time) for creditor in creditors):
-        name = _credited_name(outlet, crediting)
-        return Origin(f"{name} had it first; {_describe_credits(creditors)}", None, outlet, name)
+        return _origin_by_credits(outlet, _credited_name(outlet, crediting), creditors)
     when = _describe_time(report, reports, zone) if report is reports[0] else ""
-    return Origin(f"{report.name} had it first{when}; {_describe_credits(creditors)}", report.id, outlet, report.name)
+    return _origin_by_credits(outlet, report.name, creditors, story=report.id, when=when)
+
+
+def _origin_by_credits(
+    outlet: str, name: str, creditors: Sequence[OutletReport], *, story: str | None = None, when: str = ""
+) -> Origin:
+    """The credited outlet. If too few outlets credit it, the reason says only who credits whom."""
+    names = list(dict.fromkeys(report.name for report in creditors))
+    if len(names) < MIN_CREDITING_OUTLETS:
+        return Origin(f"{join_names(names)} credits {name}", story, outlet, name)
+    others = names[1] if len(names) == 2 else f"{len(names) - 1} others"
+    reason = f"{name} had it first{when}; {names[0]} and {others} credit it"
+    return Origin(reason, story, outlet, name, is_established=True)
 
 
 def _post_origin(reports: Sequence[OutletReport], zone: tzinfo) -> Origin | None:
@@ -138,7 +151,7 @@ def _post_origin(reports: Sequence[OutletReport], zone: tzinfo) -> Origin | None
         return None
     name = next(credit.name for credit in posts if credit.outlet == platform)
     earliest = f"{reports[0].name}{_describe_time(reports[0], reports, zone)}"
-    reason = f"{count} stories cite a post on {name}. Earliest we saw: {earliest}"
+    reason = f"{count} stories mention {name}. Earliest we saw: {earliest}"
     return Origin(reason, outlet=platform, name=name, is_post=True)
 
 
@@ -166,7 +179,7 @@ def _linked_origin(earliest: OutletReport, reports: Sequence[OutletReport]) -> O
         story = next((report for report in reports if report.story.canonical_url == reprint.story.original_url), None)
         if story:
             outlet, name = story.outlet, story.name
-        reason = f"{name} had it first; {reprint.name} links to it as the original"
+        reason = f"{reprint.name} links to {name} as the original"
         return Origin(reason, story.id if story else None, outlet, name)
     return None
 
@@ -179,8 +192,8 @@ def _earliest_origin(reports: Sequence[OutletReport], crediting: Crediting, zone
         return _tied_origin([earliest, *ties])
     when = _describe_time(earliest, reports, zone)
     if earliest.outlet in crediting:
-        reason = f"{earliest.name} had it first{when}; {_describe_credits(crediting[earliest.outlet])}"
-        return Origin(reason, earliest.id, earliest.outlet, earliest.name)
+        creditors = crediting[earliest.outlet]
+        return _origin_by_credits(earliest.outlet, earliest.name, creditors, story=earliest.id, when=when)
     return Origin(f"Earliest we saw: {earliest.name}{when}", rivals=(earliest.id,), earliest=earliest.id)
 
 
@@ -224,13 +237,3 @@ def _describe_time(report: OutletReport, reports: Sequence[OutletReport], zone: 
 
 def _credited_name(outlet: str, crediting: Crediting) -> str:
     return next(credit.name for credit in crediting[outlet][0].credits if credit.outlet == outlet)
-
-
-def _describe_credits(creditors: Sequence[OutletReport]) -> str:
-    """A phrase such as "People and 6 others credit it"."""
-    names = list(dict.fromkeys(report.name for report in creditors))
-    if len(names) == 1:
-        return f"{names[0]} credits it"
-    if len(names) == 2:
-        return f"{names[0]} and {names[1]} credit it"
-    return f"{names[0]} and {len(names) - 1} others credit it"

@@ -37,9 +37,10 @@ class TimelineEntry:
     at: the time by which it was certainly out. seen: its earliest fetch.
     dated: its own date; None if it has no reliable one. is_day: that date has no time of day.
     doubt: why its own date was rejected, if it was.
-    reason: explains `role` to a reader, as a phrase that follows the outlet's name. Empty if there is no verdict:
-        we haven't read the story, or it only follows its own outlet.
-    fresh: 0..1, the share of its text that is neither credited to others nor found in an earlier story.
+    role: a rough estimate of its part in the coverage. For programs; never shown to readers.
+    reason: whom it credits, cites or copies, as a phrase that follows the outlet's name. Often empty.
+    fresh: 0..1, a rough estimate of the share of its text that is neither credited to others nor found in an earlier
+        story. For programs; never shown to readers.
     news: the outlets that it is the first to credit, as phrases ("credits TMZ").
     copy_of: the id of the story that it duplicates.
     marks: warnings about its text, such as `retracted`.
@@ -69,11 +70,12 @@ class Origin:
     """Where the news came from. An outlet counts as first only if another credits it or links to it as the original.
 
     reason: a sentence for readers, without a full stop.
-    outlet, name: the outlet that had it first; None without such evidence.
+    outlet, name: the outlet that others credit or link to; None without such evidence.
     story: the id of that outlet's story; None if it is not in the cluster.
     rivals: the ids of the stories that may have been first, when there is no such evidence.
     is_post: the stories cite a post. `outlet` and `name` are then the platform.
     earliest: the id of the earliest story that we saw, when only the times say anything.
+    is_established: at least two outlets credit `outlet`. Only then are readers told that it "had it first".
     """
 
     reason: str
@@ -83,6 +85,7 @@ class Origin:
     rivals: tuple[str, ...] = ()
     is_post: bool = False
     earliest: str | None = None
+    is_established: bool = False
 
 
 @dataclass(frozen=True, slots=True)

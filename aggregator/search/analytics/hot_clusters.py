@@ -56,15 +56,13 @@ def load_cluster(index: Index, id: str, now: datetime) -> Cluster | None:
 def describe_cluster(id: str, stories: Sequence[Story], now: datetime) -> Cluster:
     """The cluster of these stories, which are in the order of their dates."""
     event = describe(id, map(member, stories), now)
-    return replace(event, first=_find_first_outlet(stories[:MAX_COMPARED])) if len(event.outlets) > 1 else event
-
-
-def _find_first_outlet(stories: Sequence[Story]) -> str:
-    """The outlet that others credit for the event. Empty if that is unknown, or if the origin is a post."""
-    if not any(story.attributions or story.original_url for story in stories):
-        return ""
-    origin = find_origin(build_reports(stories, load_outlets()))
-    return "" if origin.is_post else origin.name or ""
+    compared = stories[:MAX_COMPARED]
+    if len(event.outlets) < 2 or not any(story.attributions or story.original_url for story in compared):
+        return event
+    origin = find_origin(build_reports(compared, load_outlets()))
+    if origin.is_post:
+        return event
+    return replace(event, first=origin.name or "", is_first_established=origin.is_established)
 
 
 def regroup(index: Index, query: Node) -> tuple[int, int]:

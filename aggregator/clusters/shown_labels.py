@@ -1,0 +1,64 @@
+"""Decides whether and how readers see a label. Pages, messages, reports and commands all ask `show_label`.
+
+The stored label is a rough estimate that filters and alerts use. Readers see only its reliable forms.
+"""
+
+import re
+from dataclasses import dataclass
+from pathlib import Path
+
+from aggregator.model import Citation, Evidence, EvidenceLabel, Story
+from aggregator.text.wordlists import read_sections
+
+PLAIN_HEADING = "Also reported"  # of a denial that may answer something other than the headline
+MAX_DENIAL_START = 500  # characters of the body; about its first three sentences
+MAX_SOURCE_START = 700  # characters of the body; a source that is quoted later often speaks of another matter
+
+_ACCUSATIONS = read_sections(Path(__file__).with_name("data") / "allegations.txt")
+_ACCUSATION = re.compile(rf"\b(?:{'|'.join(_ACCUSATIONS['accusations'] + _ACCUSATIONS['crimes'])})\b", re.IGNORECASE)
+# An opening quotation mark. An apostrophe follows a letter, or precedes a digit as in '90s.
+_QUOTATION = re.compile(r"""["“]|(?<!\w)['‘][^\s\d]""")
+
+
+@dataclass(frozen=True, slots=True)
+class ShownLabel:
+    """A label as readers see it. It is always shown with its sentence, and with the outlet that wrote the sentence.
+
+    label: the stored label. heading: our words above the sentence.
+    is_headline: the sentence is the headline of its story, so it is not printed again below that headline.
+    is_red: the heading says that the headline is denied, and is red where there is colour.
+    """
+
+    label: EvidenceLabel
+    heading: str
+    sentence: str
+    is_headline: bool = False
+    is_red: bool = False
+
+
+def show_label(source: Story | Citation | None) -> ShownLabel | None:
+    """Return what readers see of the label of a story or a citation, or None if they see nothing.
+
+    A denial is always shown. One that stands further down than the opening gets a plain heading.
+    """
+    if source is None or source.evidence is None:
+        return None
+    evidence, start = source.evidence, source.evidence_start
+    if evidence.label == "denial" and start > MAX_DENIAL_START:
+        return ShownLabel(evidence.label, PLAIN_HEADING, evidence.sentence)
+    if not _is_reliable(evidence, start):
+        return None
+    is_headline = evidence.field == "title"
+    return ShownLabel(evidence.label, evidence.heading, evidence.sentence, is_headline, evidence.label == "denial")
+
+
+def _is_reliable(evidence: Evidence, start: int) -> bool:
+    match evidence.label:
+        case "unnamed_source":
+            return start <= MAX_SOURCE_START
+        case "on_record":  # to call a headline "on the record" tells its reader nothing
+            return evidence.field == "body" and bool(_QUOTATION.search(evidence.sentence))
+        case "allegation":
+            return bool(_ACCUSATION.search(evidence.sentence))
+        case _:
+            return True
