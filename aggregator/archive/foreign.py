@@ -6,7 +6,7 @@ import zipfile
 import zlib
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from io import BufferedReader, BytesIO
 from pathlib import Path
@@ -19,6 +19,7 @@ from warcio.exceptions import ArchiveLoadFailed
 from warcio.statusandheaders import StatusAndHeadersParser
 
 from aggregator.archive import packed
+from aggregator.archive.partial_pages import is_partial
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.model import Page
 
@@ -121,12 +122,15 @@ class ForeignReader:
             reason = "other site"
         elif record.length > self._max_bytes:
             reason = "too large"
-        elif record.rec_headers.get_header("WARC-Truncated"):
+        elif _is_marked_as_partial(record):
             reason = "truncated"
-        elif page := parse_response(record, site):
-            return page
-        else:
+        elif (response := _parse_transferred(record, site)) is None:
             reason = "not a page"
+        else:
+            page = _join_chunks(response)
+            if not is_partial(response.body, page.body, response.headers, self._max_bytes):
+                return page
+            reason = "truncated"
         self.counts.skipped[reason] += 1
         return None
 
@@ -164,8 +168,21 @@ class _WarcStream:
         return data
 
 
+def _is_marked_as_partial(record: Any) -> bool:
+    """Whether the crawler says that it stopped early, or that the response continues in another record."""
+    get_header = record.rec_headers.get_header
+    is_only_segment = get_header("WARC-Segment-Total-Length") == str(record.length)
+    return bool(get_header("WARC-Truncated") or (get_header("WARC-Segment-Number") and not is_only_segment))
+
+
 def parse_response(record: Any, site: str) -> Page | None:
     """The page in one of warcio's records. None unless it is a dated HTML response with status 200."""
+    response = _parse_transferred(record, site)
+    return _join_chunks(response) if response else None
+
+
+def _parse_transferred(record: Any, site: str) -> Page | None:
+    """Like `parse_response`, but the body still has its Transfer-Encoding."""
     url = record.rec_headers.get_header("WARC-Target-URI") or ""
     if record.rec_type != "response" or not url.startswith(("http://", "https://")):
         return None
@@ -179,6 +196,11 @@ def parse_response(record: Any, site: str) -> Page | None:
     if head.get_statuscode() != "200" or "html" not in headers.get("content-type", "html").lower():
         return None
     body = record.raw_stream.read()
+    return Page(url, body, site, min(fetched, datetime.now(UTC)), headers=headers, is_history=True)
+
+
+def _join_chunks(response: Page) -> Page:
+    headers, body = dict(response.headers), response.body
     if "chunked" in headers.pop("transfer-encoding", "").lower():
         body = ChunkedDataReader(BytesIO(body)).read()
-    return Page(url, body, site, min(fetched, datetime.now(UTC)), headers=headers, is_history=True)
+    return replace(response, body=body, headers=headers)

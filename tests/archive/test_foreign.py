@@ -103,3 +103,49 @@ def test_a_page_that_is_too_large_when_unpacked_stays_packed() -> None:
         URL, gzip.compress(BODY * 20), "quay", datetime(2026, 11, 2, tzinfo=UTC), headers={"content-encoding": "gzip"}
     )
     assert decode_body(page, 1000) == page
+
+
+ARTICLE = b"<html><body><article><p>Zora Quill opened a bakery on Monday.</p><p>Her sister came.</p></article>"
+WHOLE = ARTICLE + b"</body></html>"
+CHUNKED, GZIPPED = "Transfer-Encoding: chunked", "Content-Encoding: gzip"
+
+
+def make_response_record(body: bytes, *headers: str, warc_headers: tuple[str, ...] = ()) -> bytes:
+    return make_warc_record("response", URL, make_http_response(body, HTML, *headers), *warc_headers)
+
+
+PARTIAL_RECORDS = {
+    "shorter than announced": make_response_record(ARTICLE[:65], f"Content-Length: {len(WHOLE)}"),
+    "inside a chunk": make_response_record(encode_chunked(WHOLE)[:80], CHUNKED),
+    "between chunks": make_response_record(encode_chunked(ARTICLE[:65]).removesuffix(b"0\r\n\r\n"), CHUNKED),
+    "half of the gzip data": make_response_record(gzip.compress(WHOLE)[:70], GZIPPED),
+    "inside a sentence, without a length": make_response_record(ARTICLE[:45]),
+    "first segment": make_response_record(ARTICLE[:65], warc_headers=("WARC-Segment-Number: 1",)),
+}
+WHOLE_RECORDS = {
+    "wrong length": make_response_record(WHOLE + b"<!-- cached -->", "Content-Length: 900"),
+    "wrong length of gzip": make_response_record(gzip.compress(ARTICLE), GZIPPED, "Content-Length: 900"),
+    "nonsense as length": make_response_record(ARTICLE, "Content-Length: ²"),
+    "stored decoded": make_response_record(ARTICLE, GZIPPED, "Content-Length: 60"),
+    "stored without chunks": make_response_record(ARTICLE, CHUNKED),
+    "no last chunk": make_response_record(encode_chunked(WHOLE).removesuffix(b"0\r\n\r\n"), CHUNKED),
+    "trailer after the chunks": make_response_record(encode_chunked(ARTICLE)[:-2] + b"Age: 1\r\n\r\n", CHUNKED),
+    "no gzip checksum": make_response_record(gzip.compress(WHOLE)[:-8], GZIPPED),
+    "optional end tags left out": make_response_record(ARTICLE + b"<p>Quay News"),
+    "sloppy but as announced": make_response_record(
+        b"<div>" + ARTICLE + b"Quay", f"Content-Length: {len(ARTICLE) + 9}"
+    ),
+}
+
+
+@pytest.mark.parametrize("case", PARTIAL_RECORDS)
+def test_a_page_that_is_plainly_cut_is_skipped_and_counted(tmp_path: Path, case: str) -> None:
+    reader = create_reader(tmp_path)
+    assert [page.body for page in read_pages(reader, PARTIAL_RECORDS[case] + RECORDS[2])] == [BODY]
+    assert reader.counts.skipped == {"truncated": 1}
+
+
+@pytest.mark.parametrize("case", WHOLE_RECORDS)
+def test_a_whole_page_is_kept_despite_odd_headers_or_markup(tmp_path: Path, case: str) -> None:
+    (page,) = read_pages(create_reader(tmp_path), WHOLE_RECORDS[case])
+    assert ARTICLE in decode_body(page, 1000).body

@@ -1,0 +1,53 @@
+"""Recognises a response of which another crawler saved only the beginning."""
+
+import re
+import zlib
+from collections.abc import Mapping
+
+GZIP_MAGIC = b"\x1f\x8b"
+TAIL_BYTES = 4096  # in which the end of the document is looked for; scripts and comments may follow it
+_DOCUMENT_END = re.compile(rb"</(?:body|html)\s*>", re.IGNORECASE)
+_FIRST_CHUNK = re.compile(rb"[0-9a-f]+(?:;.*)?\r\n", re.IGNORECASE)
+_LAST_CHUNK = re.compile(rb"(?:^|\n)0+(?:;.*)?\r?(?:\n|$)")
+_CONTAINER_TAG = re.compile(rb"<(/?)(?:article|div|main)[\s>]", re.IGNORECASE)  # their end tags are not optional
+
+
+def is_partial(transferred: bytes, body: bytes, headers: Mapping[str, str], max_bytes: int) -> bool:
+    """Whether a page is plainly cut. One that reaches `</body>` or `</html>` is whole, whatever its headers say.
+
+    transferred: the body as the record has it. body: the same without chunked encoding.
+    headers: the HTTP headers, with names in lower case. max_bytes: no more than this is decompressed.
+    """
+    is_whole = _is_transfer_complete(transferred, headers)
+    if body.startswith(GZIP_MAGIC):
+        inflater = zlib.decompressobj(wbits=zlib.MAX_WBITS | 16)
+        try:
+            body = inflater.decompress(body, max_bytes)
+        except zlib.error:
+            return is_whole is False
+        is_whole = inflater.eof or len(body) == max_bytes  # the pipeline deals with a page that is too large
+    if is_whole or _DOCUMENT_END.search(body[-TAIL_BYTES:]):
+        return False
+    return is_whole is False or _breaks_off(body)
+
+
+def _is_transfer_complete(transferred: bytes, headers: Mapping[str, str]) -> bool | None:
+    """Whether all the announced bytes are there. None if the response doesn't say where it ends.
+
+    Some crawlers store a body decoded, and keep the headers. It then has no chunks, or is longer than announced.
+    """
+    if "chunked" in headers.get("transfer-encoding", "").lower():
+        has_chunks = _FIRST_CHUNK.match(transferred)
+        return bool(_LAST_CHUNK.search(transferred[-TAIL_BYTES:])) if has_chunks else None
+    declared = headers.get("content-length", "").strip()
+    if not re.fullmatch(r"[0-9]{1,18}", declared) or len(transferred) > int(declared):
+        return None
+    return len(transferred) == int(declared)
+
+
+def _breaks_off(markup: bytes) -> bool:
+    """Whether HTML ends in the middle of a text or a tag, and inside an element that has to be closed."""
+    if markup.rstrip().endswith(b">"):
+        return False
+    slashes = _CONTAINER_TAG.findall(markup)
+    return slashes.count(b"") > slashes.count(b"/")
