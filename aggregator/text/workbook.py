@@ -1,12 +1,14 @@
 """Reads the sheets of an Excel or OpenDocument workbook."""
 
+import errno
 import warnings
 import zlib
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from datetime import datetime, time
 from functools import partial
 from pathlib import Path
+from tempfile import gettempdir
 from typing import Any
 from zipfile import BadZipFile, ZipFile
 
@@ -29,25 +31,29 @@ def open_sheets(path: Path, max_text_bytes: int | None = None) -> Iterator[list[
 
     max_text_bytes: a workbook with a longer text is refused before it is parsed.
     """
-    book = None
-    try:
-        if max_text_bytes:
-            _check_text_lengths(path, max_text_bytes)
-        if opendocument.is_spreadsheet(path):
-            sheets = [iter(rows) for rows in opendocument.read_sheets(path)]
-        else:
-            with warnings.catch_warnings(action="ignore"):  # about styles and validation rules, which we don't read
-                book = load_workbook(path, read_only=True, data_only=True)
-            visible = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
-            links = read_links(path)
-            sheets = [_read_rows(sheet, links.get(sheet.title, {})) for sheet in visible]
-    except (BadZipFile, InvalidFileException, KeyError, ValueError, OSError, XMLSyntaxError, zlib.error) as error:
-        raise BadInput(f"{str(path)!r} is not a readable workbook; save it as .xlsx or CSV") from error
-    try:
+    with ExitStack() as stack:
+        try:
+            if max_text_bytes:
+                _check_text_lengths(path, max_text_bytes)
+            stream_sheets = opendocument.stream_sheets if opendocument.is_spreadsheet(path) else _stream_excel_sheets
+            sheets = stack.enter_context(stream_sheets(path))
+        except (BadZipFile, InvalidFileException, KeyError, ValueError, OSError, XMLSyntaxError, zlib.error) as error:
+            if isinstance(error, OSError) and error.errno == errno.ENOSPC:
+                raise BadInput(
+                    f"{str(path)!r} cannot be unpacked, because {gettempdir()!r} is full; free some disk space"
+                ) from error
+            raise BadInput(f"{str(path)!r} is not a readable workbook; save it as .xlsx or CSV") from error
         yield sheets
-    finally:
-        if book is not None:
-            book.close()
+
+
+@contextmanager
+def _stream_excel_sheets(path: Path) -> Iterator[list[Iterator[Cells]]]:
+    with warnings.catch_warnings(action="ignore"):  # about styles and validation rules, which we don't read
+        book = load_workbook(path, read_only=True, data_only=True)
+    with closing(book):
+        visible = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
+        links = read_links(path)
+        yield [_read_rows(sheet, links.get(sheet.title, {})) for sheet in visible]
 
 
 def _check_text_lengths(path: Path, max_bytes: int) -> None:

@@ -1,5 +1,7 @@
-"""A small OpenDocument file that unpacks to a huge one is refused without being held in memory."""
+"""A small OpenDocument file that unpacks to a huge one is never held in memory."""
 
+import subprocess
+import sys
 from zipfile import ZIP_DEFLATED, ZipFile
 
 import pytest
@@ -51,3 +53,36 @@ def test_only_the_start_of_an_oversized_media_type_is_unpacked(tmp_path):
         file.writestr("mimetype", opendocument.MIME_TYPE + b" " * 20_000_000)
     with allocating_less_than(1_000_000):
         assert opendocument.is_spreadsheet(path)
+
+
+def test_sheets_can_be_read_in_turns(tmp_path):
+    repeated = ROW.replace("<table:table-cell>", "<table:table-cell table:number-columns-repeated='2'>")
+    first = f"<table:table><table:table-row-group>{ROW}{repeated}</table:table-row-group></table:table>"
+    second = f"<table:table>{ROW.replace('Ferry', 'Fähre') * 2}</table:table>"
+    with ZipFile(tmp_path / "stories.ods", "w") as file:
+        file.writestr("content.xml", f"<book {NAMESPACES}>{first}<table:table/>{second}</book>")
+    with opendocument.stream_sheets(tmp_path / "stories.ods") as (english, empty, german):
+        assert list(zip(german, english, strict=True)) == [(["Fähre"], ["Ferry"]), (["Fähre"], ["Ferry", "Ferry"])]
+        assert list(empty) == []
+
+
+# lxml allocates outside Python, where tracemalloc sees nothing.
+MEASURE_GROWTH = """
+import pathlib, re, sys
+from aggregator.text.workbook import open_sheets
+
+def peak_kib():
+    return int(re.search(r"VmHWM:\\s*(\\d+)", pathlib.Path("/proc/self/status").read_text())[1])
+
+before = peak_kib()
+with open_sheets(pathlib.Path(sys.argv[1])) as (sheet,):
+    print(sum(1 for row in sheet), peak_kib() - before)
+"""
+
+
+def test_memory_does_not_grow_with_the_number_of_rows(tmp_path):
+    write_spreadsheet(tmp_path / "stories.ods", 50_000)
+    output = subprocess.check_output([sys.executable, "-c", MEASURE_GROWTH, tmp_path / "stories.ods"])
+    row_count, growth_kib = map(int, output.split())
+    assert row_count == 50_000
+    assert growth_kib < 10_000
