@@ -52,7 +52,8 @@ def restore_backup(
     """Verify a backup and restore it into an empty project.
 
     In an empty directory, the backup's settings and spiders are restored first. An existing project keeps its own, and
-    its settings determine where the data goes. Existing data is never overwritten.
+    its settings determine where the data goes. Existing data is never overwritten. If a restore is interrupted, run
+    the same command again.
 
     Examples:
 

@@ -138,9 +138,18 @@ class _BackupWriter:
         previous = self.previous_files.get(name)
         if not previous or (previous.size, previous.mtime_ns) != (stat.st_size, stat.st_mtime_ns):
             return False
+        if damage := previous.compare(self.previous_path / name):  # a link would pass it on to every later backup
+            log.warning(
+                "the backup %s is damaged: %s %s. The new backup gets a fresh copy; "
+                "check the older ones with `aggregator restore BACKUP --check`",
+                self.previous_path,
+                name,
+                damage,
+            )
+            return False
         try:
             os.link(self.previous_path / name, target)
-        except OSError:  # the file system has no hard links, or the previous backup has lost the file
+        except OSError:  # the file system has no hard links
             return False
         self.files[name] = previous
         self.linked += 1

@@ -25,6 +25,17 @@ class BackupFile:
     sha256: str
     mtime_ns: int = 0
 
+    def compare(self, path: Path) -> str:
+        """Say how the file at *path* differs from this one, in words that follow its name. Empty if it is the same."""
+        try:
+            with path.open("rb") as file:
+                size, sha256 = hash_file(file)
+        except OSError as error:
+            return f"cannot be read ({error.strerror})"
+        if size != self.size:
+            return f"has {size} bytes instead of {self.size}"
+        return "" if sha256 == self.sha256 else "has the wrong checksum"
+
 
 @dataclass(frozen=True, slots=True)
 class Manifest:
@@ -71,16 +82,8 @@ class Manifest:
     def find_damage(self, folder: Path) -> Iterator[str]:
         """A message for each file that is missing or differs from the manifest."""
         for name, expected in self.files.items():
-            try:
-                with (folder / name).open("rb") as file:
-                    size, sha256 = hash_file(file)
-            except OSError as error:
-                yield f"{name} cannot be read ({error.strerror})"
-                continue
-            if size != expected.size:
-                yield f"{name} has {size} bytes instead of {expected.size}"
-            elif sha256 != expected.sha256:
-                yield f"{name} has the wrong checksum"
+            if difference := expected.compare(folder / name):
+                yield f"{name} {difference}"
 
 
 def hash_file(file: BinaryIO, copy: BinaryIO | None = None) -> tuple[int, str]:

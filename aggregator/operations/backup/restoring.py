@@ -4,7 +4,8 @@ import json
 import os
 import shutil
 import sqlite3
-from contextlib import closing
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import closing, contextmanager
 from itertools import islice
 from pathlib import Path
 
@@ -15,11 +16,16 @@ from aggregator.digest.storage import FOLDER
 from aggregator.errors import BadInput
 from aggregator.index import open_configured_index
 from aggregator.index.open import without_credentials
-from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, list_backups
+from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, PARTIAL_SUFFIX, list_backups
 from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
 from aggregator.people.gazetteer.changes.location import fallback_directory
 
+Targets = Mapping[Path, str]  # for each place that is restored, the name of its file in the backup
+
 MAX_REPORTED_PROBLEMS = 5
+PROJECT_MARK = "project/scrapy.cfg"
+# In ARCHIVE_DIR during a restore. The files alone would not tell its leftovers from a project that was just backed up.
+UNFINISHED_MARK = ".restoring"
 
 
 def find_latest_backup(folder: Path) -> Path:
@@ -44,40 +50,75 @@ def verify_backup(folder: Path) -> Manifest:
 
 
 def restore_project(folder: Path, manifest: Manifest, home: Path) -> None:
-    """Restore the settings, pipelines and spiders into the folder `home`. Raises BadInput if it is not empty."""
-    if any(home.iterdir()):
-        raise BadInput(f"{str(home)!r} is neither a project nor empty; restore into an empty folder")
-    for name in manifest.files_under("project"):
-        _copy_file(folder / name, home / name.removeprefix("project/"))
+    """Restore the settings, pipelines and spiders into the folder `home`.
+
+    Raises BadInput if it has anything but what an interrupted restore of this backup has left.
+    """
+    # Without scrapy.cfg the folder is no project, so that comes last. Otherwise the next attempt would skip this step.
+    names = sorted(manifest.files_under("project"), key=lambda name: name == PROJECT_MARK)
+    targets = {home / name.removeprefix("project/"): name for name in names}
+    own_folders = {parent for target in targets for parent in target.parents}
+    own_partial_files = set(map(_partial_path, targets))
+    for path in home.rglob("*"):
+        is_leftover = path in own_folders or path in own_partial_files or _is_restored(path, targets, manifest)
+        if not is_leftover or targets.get(path) == PROJECT_MARK:
+            raise BadInput(f"{str(home)!r} is neither a project nor empty; restore into an empty folder")
+    _copy_missing_files(folder, targets)
 
 
 def restore(folder: Path, manifest: Manifest, config: Config) -> None:
-    """Restore the archive, digests, people and index to the locations in the settings.
+    """Restore the archive, digests, people and index to the locations in the settings, or finish doing so.
 
-    Raises BadInput if one of them exists. Only the user's people files may exist, and they are left as they are. The
-    index comes last, so an interrupted restore never looks complete.
+    Raises BadInput if one of them exists, unless it has only what an interrupted restore of this backup has left. The
+    user's people files may exist, and are left as they are. The index comes last, so an interrupted restore never
+    looks complete.
     """
-    _check_targets_are_empty(manifest, config)
-    people_targets = {"people": config.people_file.parent, "journal": fallback_directory(config.people_file)}
-    targets = {"archive": config.archive_dir, "digests": config.digest_dir, **people_targets}
-    for part, target in targets.items():
-        for name in manifest.files_under(part):
-            path = target / name.removeprefix(f"{part}/")
-            if part not in people_targets or not path.exists():
-                _copy_file(folder / name, path)
-    if DATABASE_PATH in manifest.files:
-        _copy_file(folder / DATABASE_PATH, _database_target(config))
-    elif KEY_VALUES_PATH in manifest.files:
+    targets = _data_targets(manifest, config)
+    unfinished_mark = config.archive_dir / UNFINISHED_MARK
+    _check_targets_are_free(manifest, config, targets if unfinished_mark.exists() else {})
+    with _report_write_errors(unfinished_mark):
+        config.archive_dir.mkdir(parents=True, exist_ok=True)
+        unfinished_mark.touch()
+    _copy_missing_files(folder, targets)
+    if KEY_VALUES_PATH in manifest.files:
         _restore_key_values(json.loads((folder / KEY_VALUES_PATH).read_bytes()), config)
+    unfinished_mark.unlink(missing_ok=True)
 
 
-def _check_targets_are_empty(manifest: Manifest, config: Config) -> None:
-    if DATABASE_PATH in manifest.files and _database_target(config).exists():
+def _data_targets(manifest: Manifest, config: Config) -> Targets:
+    folders = {
+        "archive": config.archive_dir,
+        "digests": config.digest_dir,
+        "people": config.people_file.parent,
+        "journal": fallback_directory(config.people_file),
+    }
+    targets: dict[Path, str] = {}
+    for part, folder in folders.items():
+        for name in manifest.files_under(part):
+            targets.setdefault(folder / name.removeprefix(f"{part}/"), name)
+    if DATABASE_PATH in manifest.files:
+        targets[_database_target(config)] = DATABASE_PATH
+    return targets
+
+
+def _check_targets_are_free(manifest: Manifest, config: Config, begun: Targets) -> None:
+    """Raise BadInput if the project has data of its own. begun: what an interrupted restore may have written."""
+
+    def has_own_data(paths: Iterable[Path]) -> bool:
+        return any(path.is_file() and not _is_restored(path, begun, manifest) for path in paths)
+
+    if DATABASE_PATH in manifest.files and has_own_data([_database_target(config)]):
         raise BadInput(f"INDEX: {config.index} already exists; remove it, or set a new folder")
-    if runs.list_files(config.archive_dir, INCOMING, DONE, QUARANTINE):
+    if has_own_data(runs.list_files(config.archive_dir, INCOMING, DONE, QUARANTINE)):
         raise BadInput(f"ARCHIVE_DIR: {str(config.archive_dir)!r} is not empty; remove it, or set a new folder")
-    if (config.digest_dir / FOLDER).exists():
+    stored_digests = (path for path in (config.digest_dir / FOLDER).rglob("*") if path.suffix != PARTIAL_SUFFIX)
+    if has_own_data(stored_digests):
         raise BadInput(f"DIGEST_DIR: {str(config.digest_dir)!r} has digests; remove them, or set a new folder")
+
+
+def _is_restored(path: Path, targets: Targets, manifest: Manifest) -> bool:
+    """Whether a file has exactly the bytes that the backup has for this place."""
+    return path in targets and not manifest.files[targets[path]].compare(path)
 
 
 def _database_target(config: Config) -> Path:
@@ -98,15 +139,32 @@ def _restore_key_values(values_by_kind: dict[str, dict[str, dict[str, object]]],
                 index.put_entry(kind, key, value, None)  # does not overwrite an existing entry
 
 
-def _copy_file(source: Path, target: Path) -> None:
+def _copy_missing_files(folder: Path, targets: Targets) -> None:
+    """Copy the files in order. Each appears complete or not at all, and none replaces an existing one."""
+    for target, name in targets.items():
+        partial = _partial_path(target)
+        with _report_write_errors(target):
+            if target.exists():
+                continue
+            target.parent.mkdir(parents=True, exist_ok=True)
+            try:
+                shutil.copy2(folder / name, partial)
+                os.replace(partial, target)
+            finally:
+                partial.unlink(missing_ok=True)
+
+
+def _partial_path(target: Path) -> Path:
+    return target.with_name(target.name + PARTIAL_SUFFIX)
+
+
+@contextmanager
+def _report_write_errors(path: Path) -> Iterator[None]:
     try:
-        target.parent.mkdir(parents=True, exist_ok=True)
-        partial = target.with_name(f"{target.name}.part")
-        shutil.copy2(source, partial)
-        os.replace(partial, target)
+        yield
     except OSError as error:
         raise BadInput(
-            f"{str(target)!r} cannot be written ({error.strerror}); free some disk space and try again"
+            f"{str(path)!r} cannot be written ({error.strerror}); free some disk space and try again"
         ) from error
 
 

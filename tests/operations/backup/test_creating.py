@@ -132,3 +132,15 @@ def test_a_damaged_previous_backup_does_not_stop_the_next(
     first = create_backup(index, config, tmp_path / "backups", NOW)
     (first.path / "manifest.json").write_text("{", encoding="utf-8")
     assert create_backup(index, config, tmp_path / "backups", NOW + timedelta(days=1)).linked == 0
+
+
+def test_a_damaged_file_of_the_previous_backup_is_copied_again_and_reported(
+    data_dir: Path, config: Config, index: Index, tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    first = create_backup(index, config, tmp_path / "backups", NOW)
+    name = next(first.manifest.files_under("archive/done"))
+    (first.path / name).write_bytes(bytes(first.manifest.files[name].size))
+    second = create_backup(index, config, tmp_path / "backups", NOW + timedelta(days=1))
+    assert verify_backup(second.path).files[name] == first.manifest.files[name]
+    assert second.linked == len(first.manifest.files) - 2  # all but the index and that file
+    assert f"{first.path} is damaged: {name} has the wrong checksum" in caplog.text

@@ -1,7 +1,9 @@
 """A backup is restored only into an empty project, and only if it is intact."""
 
 import json
-from collections.abc import Callable
+import shutil
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from pathlib import Path
@@ -9,13 +11,14 @@ from pathlib import Path
 import pytest
 
 from aggregator.archive.compaction import compact
-from aggregator.archive.runs import DONE, QUARANTINE, list_files, read_pages, try_lock
-from aggregator.config import Config
+from aggregator.archive.runs import DONE, QUARANTINE, ArchiveWriter, list_files, read_pages, try_lock
+from aggregator.config import Config, project
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
 from aggregator.model import Story
 from aggregator.operations.backup import BackupResult, create_backup, restore, restore_project, verify_backup
 from aggregator.query.nodes import Everything, Words
+from tests.support.archive_runs import make_numbered_page
 from tests.support.backends import temporary_server_index
 from tests.support.backups import NOW, make_config_in
 
@@ -160,3 +163,78 @@ def test_the_key_value_store_of_elasticsearch_is_backed_up_without_leases(
     assert [entry.key for entry in restored.list_entries("key")] == ["reader"]
     assert restored.list_entries("lease") == ()
     restored.close()
+
+
+@contextmanager
+def disk_that_fills_up(file_count: int) -> Iterator[None]:
+    """Let this many files be copied, and expect the restore to fail in the middle of the next one."""
+    copy, targets = shutil.copy2, []
+
+    def copy_until_full(source: Path, target: Path) -> None:
+        targets.append(target)
+        if len(targets) > file_count:
+            target.write_bytes(b"half")
+            raise OSError(28, "No space left on device")
+        copy(source, target)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(shutil, "copy2", copy_until_full)
+        with pytest.raises(BadInput, match="free some disk space and try again"):
+            yield
+    targets[-1].write_bytes(b"half")  # as a killed process leaves it
+
+
+def read_files(folder: Path) -> dict[Path, bytes]:
+    return {path.relative_to(folder): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def test_a_project_that_is_interrupted_at_any_file_is_completed(backup: BackupResult, tmp_path: Path) -> None:
+    expected = read_files(backup.path / "project")
+    for file_count in range(len(expected)):
+        home = tmp_path / f"home-{file_count}"
+        home.mkdir()
+        with disk_that_fills_up(file_count):
+            restore_project(backup.path, backup.manifest, home)
+        assert not project.is_project(home)
+        restore_project(backup.path, backup.manifest, home)
+        assert read_files(home) == expected
+
+
+def test_data_that_is_interrupted_at_any_file_is_completed(backup: BackupResult, tmp_path: Path) -> None:
+    restore(backup.path, backup.manifest, make_config_in(tmp_path / "whole"))
+    expected = read_files(tmp_path / "whole")
+    for file_count in range(len(expected)):
+        folder = tmp_path / f"data-{file_count}"
+        with disk_that_fills_up(file_count):
+            restore(backup.path, backup.manifest, make_config_in(folder))
+        restore(backup.path, backup.manifest, make_config_in(folder))
+        assert read_files(folder) == expected
+
+
+@pytest.mark.parametrize("name", ["notes.txt", "settings/crawl.py"])
+def test_a_folder_with_a_file_of_the_user_is_not_completed(backup: BackupResult, tmp_path: Path, name: str) -> None:
+    home = tmp_path / "home"
+    (home / "settings").mkdir(parents=True)
+    (home / name).write_text("mine")
+    with pytest.raises(BadInput, match="is neither a project nor empty"):
+        restore_project(backup.path, backup.manifest, home)
+    assert read_files(home) == {Path(name): b"mine"}
+
+
+def test_a_project_that_has_crawled_since_the_interruption_is_left_alone(backup: BackupResult, tmp_path: Path) -> None:
+    target_config = make_config_in(tmp_path / "other")
+    with disk_that_fills_up(2):
+        restore(backup.path, backup.manifest, target_config)
+    with ArchiveWriter(target_config.archive_dir) as writer:
+        writer.write(make_numbered_page(20))
+    before = read_files(tmp_path / "other")
+    with pytest.raises(BadInput, match=r"ARCHIVE_DIR: .* is not empty"):
+        restore(backup.path, backup.manifest, target_config)
+    assert read_files(tmp_path / "other") == before
+
+
+def test_a_finished_restore_is_not_repeated(backup: BackupResult, tmp_path: Path) -> None:
+    target_config = make_config_in(tmp_path / "other")
+    restore(backup.path, backup.manifest, target_config)
+    with pytest.raises(BadInput, match=r"INDEX: .* already exists"):
+        restore(backup.path, backup.manifest, target_config)
