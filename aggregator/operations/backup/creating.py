@@ -19,6 +19,7 @@ from aggregator.index.copying import INTERNAL_KINDS
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.operations.backup.manifest import MANIFEST_NAME, BackupFile, Manifest, hash_file
 from aggregator.people.gazetteer.changes import imported, record
+from aggregator.store import lease
 from aggregator.version import __version__
 
 log = logging.getLogger(__name__)
@@ -26,8 +27,8 @@ NAME_FORMAT = "%Y%m%dT%H%M%SZ"  # of a backup's folder, so that names sort by ag
 PARTIAL_SUFFIX = ".part"
 DATABASE_PATH = "index/record.sqlite"  # in a backup of the embedded index
 KEY_VALUES_PATH = "index/register.json"  # in a backup of Elasticsearch
-# Entries of these kinds in the key-value store describe running processes, so they are not backed up.
-TRANSIENT_KINDS = (*INTERNAL_KINDS, "queue")
+PROCESS_KINDS = (lease.KIND, lease.SCHEDULER_KIND, "queue")  # these entries of the key-value store are never restored
+TRANSIENT_KINDS = (*INTERNAL_KINDS, *PROCESS_KINDS)  # left out of a backup of Elasticsearch
 PROJECT_PARTS = (*project.PARTS, "spiders")
 
 

@@ -1,5 +1,6 @@
 """Verifies a backup and restores it into an empty project."""
 
+import errno
 import json
 import os
 import shutil
@@ -16,7 +17,7 @@ from aggregator.digest.storage import FOLDER
 from aggregator.errors import BadInput
 from aggregator.index import open_configured_index
 from aggregator.index.open import without_credentials
-from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, PARTIAL_SUFFIX, list_backups
+from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, PARTIAL_SUFFIX, PROCESS_KINDS, list_backups
 from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
 from aggregator.people.gazetteer.changes.location import fallback_directory
 
@@ -149,9 +150,21 @@ def _copy_missing_files(folder: Path, targets: Targets) -> None:
             target.parent.mkdir(parents=True, exist_ok=True)
             try:
                 shutil.copy2(folder / name, partial)
+                if name == DATABASE_PATH:
+                    _forget_processes(partial)
                 os.replace(partial, target)
             finally:
                 partial.unlink(missing_ok=True)
+
+
+def _forget_processes(database: Path) -> None:
+    """Delete the entries of the processes that ran during the backup, or the copy would report that they have died."""
+    try:
+        with closing(sqlite3.connect(database)) as db, db:
+            db.execute("PRAGMA journal_mode = MEMORY")  # after a crash, the file is copied again
+            db.executemany("DELETE FROM register WHERE kind = ?", [(kind,) for kind in PROCESS_KINDS])
+    except sqlite3.Error as error:
+        raise OSError(errno.EIO, str(error)) from error
 
 
 def _partial_path(target: Path) -> Path:

@@ -3,7 +3,7 @@
 import json
 import shutil
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from pathlib import Path
@@ -238,3 +238,16 @@ def test_a_finished_restore_is_not_repeated(backup: BackupResult, tmp_path: Path
     restore(backup.path, backup.manifest, target_config)
     with pytest.raises(BadInput, match=r"INDEX: .* already exists"):
         restore(backup.path, backup.manifest, target_config)
+
+
+def test_a_restored_index_knows_nothing_of_the_processes_that_ran_during_the_backup(
+    config: Config, index: Index, tmp_path: Path
+) -> None:
+    for kind in ("scheduler", "lease", "queue"):
+        index.put_entry(kind, "main", {}, None)
+    backup = create_backup(index, config, tmp_path / "backups", NOW)
+    target_config = make_config_in(tmp_path / "other")
+    restore(backup.path, backup.manifest, target_config)
+    with closing(open_index(target_config.index)) as restored:
+        assert {"scheduler", "lease", "queue", "watch"}.intersection(restored.entry_kinds()) == {"watch"}
+    assert verify_backup(backup.path)
