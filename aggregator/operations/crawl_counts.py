@@ -38,6 +38,7 @@ class CrawlCounts:
     moved: stored stories that were found at another URL.
     scripted: pages that have no content until a browser runs their JavaScript.
     posts: videos and posts, which are taken from their feed without a request.
+    not_modified: unchanged pages for which the server answered 304, so that they reached no pipeline.
     headline_outcomes: the headline stories again, as "new", "changed" and "unchanged".
     failed_pipelines: pages on which a pipeline raised an error, by the name of the pipeline.
 
@@ -72,11 +73,17 @@ class CrawlCounts:
     failed_pipelines: Counter[str] = field(default_factory=Counter, compare=False)
     is_plain_spider: bool = field(default=False, compare=False)
     yielded_items: int = field(default=0, compare=False)
+    not_modified: int = field(default=0, compare=False)
 
     @property
     def stories(self) -> int:
         """Fetched pages that gave a story, whether it is whole or only a headline."""
         return self.unchanged + self.new + self.changed + self.headlines.total()
+
+    @property
+    def has_passed_pipelines(self) -> bool:
+        """Whether a page has gone through the pipelines and given a story."""
+        return self.stories > self.not_modified
 
     def count_stories(self, outcome: str) -> int:
         """Return how many stories are "new", "changed" or "unchanged", including headline stories."""
@@ -128,7 +135,7 @@ class CrawlCounts:
 
     def add(self, other: "CrawlCounts") -> None:
         """Add the counts of another crawl to these."""
-        for name in COUNTS:
+        for name in (*COUNTS, "not_modified"):
             setattr(self, name, getattr(self, name) + getattr(other, name))
         for name in (*REASONS, "headline_outcomes", "failed_pipelines"):
             getattr(self, name).update(getattr(other, name))

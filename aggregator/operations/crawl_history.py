@@ -5,17 +5,19 @@ Each crawl adds to both when it ends. They are kept in the key-value store of th
 
 import logging
 from collections import Counter, defaultdict
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from pathlib import Path
 from threading import Lock
 from typing import Any, Self
 
+from aggregator.archive import quarantine, runs
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.model import from_dict, to_dict
 from aggregator.operations.crawl_counts import COUNTS, REASONS, CrawlCounts
-from aggregator.operations.site_status import SiteState, SiteStatus, site_state, site_status
+from aggregator.operations.site_status import SiteState, SiteStatus, site_state
 from aggregator.store.entries import StoreEntry, update_entry
 
 log = logging.getLogger(__name__)
@@ -52,7 +54,7 @@ class CrawlHistory:
 
     crawls: their number. total: their sums, with the time of the last one. recent: the latest ones, oldest first.
     standing: the status of the site. since: the first of the consecutive crawls with that status.
-    reason: the main reason for the status.
+    reason: the main reason for the status. is_in_quarantine: see `SiteState`.
     """
 
     site: str
@@ -62,13 +64,16 @@ class CrawlHistory:
     standing: SiteStatus | None = None
     since: datetime | None = None
     reason: str = ""
+    is_in_quarantine: bool = False
 
     @property
     def state(self) -> SiteState | None:
         """The state after the latest crawl."""
         if self.standing is None:
             return None
-        return SiteState(self.standing, self.reason, any("sources" in crawl.counts for crawl in self.recent[-1:]))
+        has_sources = any("sources" in crawl.counts for crawl in self.recent[-1:])
+        is_in_quarantine = self.is_in_quarantine or self.standing == "quarantined"  # 0.9.0 stored only the status
+        return SiteState(self.standing, self.reason, has_sources, is_in_quarantine)
 
     def including(self, crawl: CrawlSummary, status: SiteStatus | None = None) -> Self:
         """The history with one more crawl. status: None keeps the previous status."""
@@ -157,7 +162,8 @@ def record_crawl(index: Index, site: str, counts: CrawlCounts, at: datetime) -> 
     def update(entry: StoreEntry | None) -> dict[str, Any]:
         history = from_dict(CrawlHistory, entry.value) if entry else CrawlHistory(site, 0, CrawlSummary(at), ())
         if state := site_state(counts, history.state):
-            return to_dict(replace(history.including(crawl, state.status), reason=state.reason))
+            history = replace(history, reason=state.reason, is_in_quarantine=state.is_in_quarantine)
+            return to_dict(history.including(crawl, state.status))
         return to_dict(history.including(crawl))
 
     update_entry(index, KIND, site, update)
@@ -165,19 +171,49 @@ def record_crawl(index: Index, site: str, counts: CrawlCounts, at: datetime) -> 
 
 def record_replay(index: Index, counts_by_site: Mapping[str, CrawlCounts], at: datetime) -> None:
     """End the status "quarantined" of each site whose pages have now passed the pipelines. A failure is only logged."""
-
-    def end_quarantine(entry: StoreEntry | None) -> dict[str, Any] | None:
-        history = from_dict(CrawlHistory, entry.value) if entry else None
-        if history is None or history.standing != "quarantined":
-            return None
-        return to_dict(replace(history, standing="works", since=at, reason=""))
-
     try:
         for site, counts in counts_by_site.items():
-            if site_status(counts) == "works":
-                update_entry(index, KIND, site, end_quarantine)
+            if counts.has_passed_pipelines:
+                _end_quarantine(index, site, at)
     except IndexUnavailable as error:
         log.warning("could not update the status of the sites after a replay: %s", error)
+
+
+def end_empty_quarantines(index: Index, archive_dir: Path, at: datetime, sites: Collection[str] | None = None) -> None:
+    """End the status "quarantined" of each site that has no page in quarantine any more. Raises IndexUnavailable.
+
+    sites: the sites to look at, or None for all.
+    """
+    states = {history.site: history.state for history in load_histories(index)}
+    candidates = {site for site, state in states.items() if state and state.is_in_quarantine}
+    if sites is not None:
+        candidates.intersection_update(sites)
+    if not candidates:
+        return
+    if runs.unlocked_files(archive_dir, runs.QUARANTINE) != runs.list_files(archive_dir, runs.QUARANTINE):
+        return  # a crawl or a replay is using a file, whose pages are not listed meanwhile
+    try:
+        for quarantined in quarantine.list_pages(archive_dir):
+            candidates.discard(quarantined.page.site)
+            if not candidates:
+                return
+    except OSError as error:
+        log.warning("could not read the quarantine: %s", error)
+        return
+    for site in candidates:
+        _end_quarantine(index, site, at)
+
+
+def _end_quarantine(index: Index, site: str, at: datetime) -> None:
+    def update(entry: StoreEntry | None) -> dict[str, Any] | None:
+        history = from_dict(CrawlHistory, entry.value) if entry else None
+        if history is None or history.state is None or not history.state.is_in_quarantine:
+            return None
+        if history.standing == "quarantined":
+            history = replace(history, standing="works", since=at, reason="")
+        return to_dict(replace(history, is_in_quarantine=False))
+
+    update_entry(index, KIND, site, update)
 
 
 def record_timings(index: Index, timings: PipelineTimings) -> None:

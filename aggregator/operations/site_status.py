@@ -1,7 +1,7 @@
 """The status of a site after a crawl: whether it serves complete stories, headlines only, or nothing."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Final, Literal
 from zoneinfo import ZoneInfo
@@ -14,7 +14,7 @@ from aggregator.text.counts import pluralize
 
 SiteStatus = Literal[
     "works", "headlines", "refuses", "silent", "unreachable", "busy", "no sources", "no pages", "scripts", "rejected",
-    "quarantined",
+    "quarantined", "certificate",
 ]  # fmt: skip
 BLOCKING_FAILURES = frozenset(
     {f"http {status}" for status in BLOCKED_STATUSES} | {"refuses programs", "robots", "search=no"}
@@ -31,6 +31,7 @@ STATUS_TEXTS: Final[Mapping[SiteStatus, str]] = {
     "silent": "lists no stories{since}",
     "rejected": "lists only links that its spec rejects{since}",
     "unreachable": "is unreachable{since}",
+    "certificate": "has a problem with its certificate or TLS{since}",
     "busy": "is overloaded or down{since}",
     "no sources": "has no readable feed, sitemap or listing{since}",
     "no pages": "has no readable pages{since}",
@@ -43,6 +44,7 @@ ADVICE: Final[Mapping[SiteStatus, str]] = {
     "silent": "check whether their feeds are still updated: `aggregator sites check NAME`",
     "rejected": "correct `scope`, `sections`, `allow` or `deny`; see the links: `aggregator sites check NAME`",
     "unreachable": "check that this machine is online and that they have not moved: `aggregator sites check NAME`",
+    "certificate": "only the outlet can repair it, unless a proxy or a network's login page replaces the certificate",
     "busy": "no action needed: their feeds will be retried",
     "no sources": "add another with `aggregator sites add URL`, or disable them: `aggregator sites disable NAME`",
     "no pages": "failed pages will be retried; see what they answer: `aggregator sites check NAME`",
@@ -53,11 +55,18 @@ ADVICE: Final[Mapping[SiteStatus, str]] = {
 
 @dataclass(frozen=True, slots=True)
 class SiteState:
-    """reason: the most frequent one for the status. has_sources: a feed, sitemap or listing could be read."""
+    """What a site gives, and why.
+
+    reason: the most frequent one for the status.
+    has_sources: a feed, sitemap or listing could be read.
+    is_in_quarantine: the site has had the status "quarantined", and no page has passed the pipelines since. Another
+        failure, such as an unreachable feed, may be its status for the time being.
+    """
 
     status: SiteStatus
     reason: str = ""
     has_sources: bool = True
+    is_in_quarantine: bool = field(default=False, compare=False)
 
 
 def site_state(counts: CrawlCounts, previous: SiteState | None = None) -> SiteState | None:
@@ -65,6 +74,8 @@ def site_state(counts: CrawlCounts, previous: SiteState | None = None) -> SiteSt
     status = site_status(counts)
     if status is None:
         return None
+    if previous and previous.is_in_quarantine:
+        return _state_after_quarantine(status, counts, previous)
     if previous and previous.has_sources and counts.sources and _is_still(previous.status, status, counts):
         return previous
     if status == "works" and not counts.new + counts.changed + counts.unchanged:
@@ -72,11 +83,36 @@ def site_state(counts: CrawlCounts, previous: SiteState | None = None) -> SiteSt
             return None
         if counts.fetched or counts.failed:
             status = "no pages"
-    return SiteState(status, _main_reason(status, counts), bool(counts.sources))
+    return _new_state(status, counts)
+
+
+def _state_after_quarantine(status: SiteStatus, counts: CrawlCounts, previous: SiteState) -> SiteState:
+    """Return the state of a site whose pages a pipeline has failed on. Only a page that passes shows a repair."""
+    state = _new_state(status, counts)
+    if counts.has_passed_pipelines:
+        return state
+    if status in ("works", *WITHOUT_LINKS):
+        reason = previous.reason if previous.status == "quarantined" else ""
+        state = replace(state, status="quarantined", reason=reason)
+    return replace(state, is_in_quarantine=True)
+
+
+def _new_state(status: SiteStatus, counts: CrawlCounts) -> SiteState:
+    reason = _main_reason(status, counts)
+    return SiteState(status, reason, bool(counts.sources), is_in_quarantine=status == "quarantined")
 
 
 def site_status(counts: CrawlCounts) -> SiteStatus | None:
     """The status that one crawl shows by itself. None if it made no request, or was stopped too early."""
+    if not _has_only_rechecks(counts):
+        return _status_of_pages(counts)
+    if _needs_browser(counts):
+        return "scripts"
+    return _status_without_sources(set(counts.discovery_failed))
+
+
+def _status_of_pages(counts: CrawlCounts) -> SiteStatus | None:
+    """Return the status by what became of the pages that a crawl has found."""
     pages = counts.fetched - counts.posts
     if _has_whole_story(counts):
         return "works"
@@ -97,19 +133,25 @@ def site_status(counts: CrawlCounts) -> SiteStatus | None:
         return "rejected"
     if counts.sources or counts.fetched:
         return "silent"
-    return _status_without_sources(set(counts.discovery_failed))
+    return None
 
 
-def _status_without_sources(reasons: set[str]) -> SiteStatus | None:
+def _status_without_sources(reasons: set[str]) -> SiteStatus:
     """Return the status of a site whose feeds, sitemaps and listings all failed for these reasons."""
-    if not reasons:
-        return None
     is_overloaded = all(SERVER_FAILURE.fullmatch(reason) for reason in reasons)
     return "busy" if is_overloaded else _failure_status(reasons, "no sources")
 
 
+def _has_only_rechecks(counts: CrawlCounts) -> bool:
+    """Whether no source could be read and no story is new. Stored stories may be fetched, but no more will come."""
+    return bool(counts.discovery_failed) and not counts.sources and not counts.count_stories("new")
+
+
 def _has_whole_story(counts: CrawlCounts) -> bool:
-    return counts.new + counts.changed + counts.unchanged > counts.posts
+    stories = counts.new + counts.changed + counts.unchanged - counts.posts
+    if counts.quarantined:  # a page that was not modified doesn't show that the pipelines work
+        stories -= counts.not_modified
+    return stories > 0
 
 
 def _is_still(previous: SiteStatus, status: SiteStatus, counts: CrawlCounts) -> bool:
@@ -128,6 +170,8 @@ def _main_reason(status: SiteStatus, counts: CrawlCounts) -> str:
     if status in ("works", "silent", "scripts"):
         return ""
     reasons = counts.headlines or counts.failed or counts.dropped or counts.discovery_failed
+    if _has_only_rechecks(counts):
+        reasons = counts.discovery_failed
     return max(sorted(reasons), key=lambda reason: (reason not in CONSEQUENCES, reasons[reason]), default="")
 
 
@@ -139,6 +183,8 @@ def _needs_browser(counts: CrawlCounts) -> bool:
 
 
 def _failure_status(reasons: set[str], default: SiteStatus) -> SiteStatus:
+    if reasons - CONSEQUENCES == {"tls"}:
+        return "certificate"
     if reasons <= NETWORK_FAILURES:
         return "unreachable"
     return "refuses" if reasons & BLOCKING_FAILURES else default

@@ -13,7 +13,7 @@ from aggregator.config import Config
 from aggregator.drops import Consent, Drop, EmptyPage, LoginWall, NoText
 from aggregator.errors import BLOCKED_STATUSES, NOT_REQUESTED, AggregatorError
 from aggregator.fetch.content_signals import TDM_FILE, file_reserves_mining
-from aggregator.fetch.failures import CrawlerBlocked, RobotsForbidden, TooLarge
+from aggregator.fetch.failures import CrawlerBlocked, RobotsForbidden, TlsFailed, TooLarge
 from aggregator.fetch.reasons import failure_reason
 from aggregator.model import HEADLINE, Page, Story
 from aggregator.operations.crawl_counts import CrawlCounts
@@ -35,6 +35,10 @@ MAX_TRIES = 3  # links to try until one yields a story
 REQUIRED_FIELDS = ("title", "published", "body")  # the check fails if the story lacks one of these
 FIELDS = ("title", "authors", "published", "body", "image", "section", "language", "people")
 FORBIDDEN_BY_ROBOTS = "the host's robots.txt forbids it, and the crawler obeys that"
+BAD_CERTIFICATE = (
+    "its certificate cannot be verified, or the TLS handshake failed (tls). The certificate may have expired, be meant "
+    "for another host, or lack an intermediate certificate, which some browsers add by themselves"
+)
 NOT_A_STORY = "its only link is not a story on this site"
 NEEDS_BROWSER = "needs JavaScript, so set needs_browser = True in the spider:"
 CHALLENGE_ADVICE = "check again later. While it lasts, crawls store headlines only"
@@ -204,6 +208,8 @@ class SiteChecker:
             except AggregatorError as error:
                 reason = error.reason if isinstance(error, Drop) else str(error)
                 problem = f"{reason} {link.url}"
+                if reason == TlsFailed.reason:
+                    problem = f"{link.url}: {BAD_CERTIFICATE}"
                 has_headline = self._count_failure(counts, link, error, reason)
                 if isinstance(error, PageChallenged):
                     problem = f"a bot challenge, which may be temporary, came instead of {link.url}; {CHALLENGE_ADVICE}"
@@ -282,7 +288,8 @@ async def _reserves_mining(fetch: FetchPage, url: str) -> bool | None:
 
 def explain_error(error: AggregatorError) -> str:
     """The reason for a failed request, as a finding states it."""
-    return FORBIDDEN_BY_ROBOTS if str(error) == RobotsForbidden.reason else str(error)
+    explanations = {RobotsForbidden.reason: FORBIDDEN_BY_ROBOTS, TlsFailed.reason: BAD_CERTIFICATE}
+    return explanations.get(str(error), str(error))
 
 
 def _is_post(link: Link) -> bool:

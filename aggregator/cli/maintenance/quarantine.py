@@ -1,5 +1,7 @@
 """`aggregator quarantine`."""
 
+from contextlib import closing, suppress
+from datetime import UTC, datetime
 from typing import Annotated
 
 import typer
@@ -14,6 +16,9 @@ from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.formatting import format_time, pluralize
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
 from aggregator.config import Config
+from aggregator.errors import AggregatorError
+from aggregator.index import open_configured_index
+from aggregator.operations.crawl_history import end_empty_quarantines
 from aggregator.pipeline.reprocess.replay import replay as replay_files
 from aggregator.reading import charset
 from aggregator.text import jsonlines
@@ -97,6 +102,7 @@ def replay_pages(
         print_empty_result(config, "nothing is in quarantine")
         return
     progress.print_report(console, replay_files(config, paths))
+    _update_site_statuses(config)
 
 
 @app.command()
@@ -109,12 +115,20 @@ def drop(ids: Annotated[list[str], typer.Argument(metavar="ID", help=ID_HELP)], 
 
         aggregator quarantine drop 3fa9 --yes
     """
-    folder = Config.load().archive_dir
+    config = Config.load()
+    folder = config.archive_dir
     items = quarantine.find(folder, ids)
     for item in items:
         print_message(f"{item.id} {item.page.url}")
     ask_confirmation(f"permanently delete {pluralize(len(items), 'page')}?", yes)
     print_message(f"{quarantine.drop(folder, ids)} dropped")
+    _update_site_statuses(config)
+
+
+def _update_site_statuses(config: Config) -> None:
+    """End the status "quarantined" of the sites that have no page left. If that fails, the next crawl does it."""
+    with suppress(AggregatorError), closing(open_configured_index(config)) as index:
+        end_empty_quarantines(index, config.archive_dir, datetime.now(UTC))
 
 
 def _to_json(item: QuarantinedPage) -> dict[str, object]:

@@ -124,6 +124,8 @@ def _check_all_sources(site: str, crawls: Sequence[CrawlSummary]) -> Iterator[He
     if all_failed and not all_failed[-1]:
         yield HealthFinding(site, "unreachable", False, "its sources can be read again")
     elif len(all_failed) == FAILED_CRAWLS and all(all_failed):
+        if all(set(crawl.discovery_failed) == {"tls"} and not crawl.counts.get("fetched") for crawl in crawls):
+            return  # the incident "certificate" is open, and has the right advice
         reasons = ", ".join(sorted(crawls[-1].discovery_failed))
         yield HealthFinding(site, "unreachable", True, f"no feed, sitemap or listing could be read: {reasons}")
 

@@ -1,5 +1,6 @@
 """`aggregator quarantine`."""
 
+from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -7,7 +8,11 @@ import pytest
 
 from aggregator.archive import runs
 from aggregator.archive.runs import DONE, QUARANTINE, ArchiveWriter
+from aggregator.config import Config
+from aggregator.index import open_configured_index
 from aggregator.model import Page
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.crawl_history import load_histories, record_crawl
 from tests.support.cli import CliRunner
 
 NOW = datetime(2026, 11, 23, 9, tzinfo=UTC)
@@ -87,3 +92,13 @@ def test_drop_requires_the_yes_option(run: CliRunner, quarantine: Path) -> None:
     assert get_ids_by_slug(run) == before
     assert run("quarantine", "drop", before["bad"], "--yes").stderr.endswith("1 dropped\n")
     assert get_ids_by_slug(run) == {"good": before["good"]}
+
+
+def test_dropping_the_last_page_of_a_site_ends_its_status(run: CliRunner, quarantine: Path) -> None:
+    with closing(open_configured_index(Config.load())) as index:
+        record_crawl(index, "news", CrawlCounts(sources=1, discovered=2, fetched=2, quarantined=2), NOW)
+        statuses = []
+        for page_id in get_ids_by_slug(run).values():
+            run("quarantine", "drop", page_id, "--yes")
+            statuses.append(load_histories(index)[0].standing)
+    assert statuses == ["quarantined", "works"]
