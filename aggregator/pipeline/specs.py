@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields
 
 from aggregator.errors import BadSetting
+from aggregator.pipeline.spec_checks import TEXTS, check_interval
 from aggregator.pipeline.spider_modules import load_working_spiders, scan_spiders
 
 
@@ -69,7 +70,9 @@ def _describe(name: str, spider: type, modules: Sequence[str]) -> Spec:
             continue
         value = getattr(spider, field.name)
         if not hasattr(value, "__get__"):  # a property can only be evaluated in a crawl
-            attributes[field.name] = value
+            attributes[field.name] = str(value) if value and field.name in TEXTS else value
+    if check_interval(attributes.get("every")):
+        del attributes["every"]
     first_paragraph = inspect.cleandoc(spider.__doc__ or "").partition("\n\n")[0]
     attributes["title"] = " ".join(first_paragraph.split()) or name
     attributes["is_news"] = is_news_spider(spider)

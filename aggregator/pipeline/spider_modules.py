@@ -5,6 +5,7 @@ import os
 import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import cache
 from importlib import import_module, invalidate_caches
 from pkgutil import iter_modules
 from threading import RLock
@@ -12,7 +13,7 @@ from types import ModuleType
 from typing import NamedTuple
 
 from aggregator.errors import describe_error
-from aggregator.pipeline.spec_checks import find_spec_problem
+from aggregator.pipeline.spec_checks import find_spec_problem, repair_spec
 
 log = logging.getLogger(__name__)
 
@@ -80,6 +81,8 @@ def _scan_entry(entry: str, scan: SpiderScan) -> None:
             continue
         for spider in iter_spider_classes(module):
             site = spider.name if isinstance(spider.name, str) else file_name
+            for mistake in repair_spec(spider):
+                _warn_once(f"SPIDER_MODULES: {module_name!r} has an invalid value ({mistake}). The default is used")
             if problem := find_spec_problem(spider):
                 _add_fault(scan, site, f"{module_name!r} has an invalid value ({problem}). Fix or remove it")
                 continue
@@ -88,6 +91,11 @@ def _scan_entry(entry: str, scan: SpiderScan) -> None:
     for site, module_names in modules_by_site.items():
         if len(module_names) > 1:
             scan.repeated[site] = module_names
+
+
+@cache
+def _warn_once(message: str) -> None:
+    log.warning("%s", message)
 
 
 def _add_fault(scan: SpiderScan, site: str, problem: str) -> None:

@@ -15,7 +15,7 @@ from aggregator.pipeline import spec_checks
 from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.work.maintenance import run_job
-from aggregator.sites.catalogue import find_open_sites, outlet_names
+from aggregator.sites.catalogue import find_open_sites, list_sites, load_news_spiders, outlet_names
 from aggregator.sites.faults import find_faults
 from aggregator.spiders.discovery.site import Site
 from tests.support.clock import NOON
@@ -36,20 +36,13 @@ BROKEN_FILES = {
     "merge conflict": b"<<<<<<< HEAD\n",
 }
 WRONG_VALUES = (
-    "every = 30",
-    "every = 'often'",
     "name = 5",
     "name = ['tattle']",
-    "feeds = ('https://tattle.example/feed')",
-    "feeds = None",
+    "home = ('https://tattle.example/',)",
     "feeds = 5",
     "feeds = (5,)",
-    "deny = 'video'",
     "allow = ('(',)",
-    "language = ['en']",
-    "verified = __import__('datetime').date(2026, 1, 1)",
-    "max_age_days = '7'",
-    "closed_since = True",
+    "allow = '('",
 )
 BROKEN_FILES |= {line: SPEC.format(name="tattle", line=line).encode() for line in WRONG_VALUES}
 WORKING_VALUES = (
@@ -59,6 +52,14 @@ WORKING_VALUES = (
     "allowed_domains = None",
     "every = None",
     "max_age_days = 0.5",
+    "feeds = None",
+    "sections = ('news', 2026)",
+    "language = ['en']",
+    "country = ('US', 'CA')",
+    "outlet = 24",
+    "feed_title = ['Tattle']",
+    "verified = True",
+    "verified = __import__('datetime').date(2026, 1, 1)",
 )
 
 
@@ -108,6 +109,30 @@ def test_an_unusual_value_that_works_is_accepted(line, sites_dir, config):
     (sites_dir / "tattle.py").write_text(SPEC.format(name="tattle", line=line))
     assert "tattle" in build_plan(config).sites
     assert "tattle" in outlet_names(config.spider_modules)
+    assert len(list_sites(config.spider_modules, {"tattle": "2026-02-01"})) == 2
+
+
+@pytest.mark.parametrize("name", spec_checks.LISTS)
+@pytest.mark.parametrize("value", ["'news'", "(text for text in ['news'])"])
+def test_one_string_or_a_generator_stands_for_a_tuple(name, value, sites_dir, config):
+    (sites_dir / "tattle.py").write_text(SPEC.format(name="tattle", line=f"{name} = {value}"))
+    assert getattr(load_news_spiders(config.spider_modules)["tattle"], name) == ("news",)
+
+
+@pytest.mark.parametrize("line", ["every = 30", "every = 'often'", "max_age_days = 'a week'", "listing_depth = '2'"])
+def test_an_invalid_interval_or_number_gets_a_warning_and_the_default(line, sites_dir, config, index, caplog):
+    (sites_dir / "tattle.py").write_text(SPEC.format(name="tattle", line=line))
+    spider = load_news_spiders(config.spider_modules)["tattle"]
+    assert (spider.max_age_days, spider.listing_depth) == (30, 0)
+    assert build_plan(config.model_copy(update={"every": {}})).sites["tattle"] == ""
+    assert list_open_incidents(index, config) == []
+    assert caplog.text.count(f"has an invalid value ({line.split()[0]}") == 1
+
+
+def test_any_true_value_of_closed_since_closes_a_site_without_an_incident(sites_dir, config, index):
+    (sites_dir / "tattle.py").write_text(SPEC.format(name="tattle", line="closed_since = True"))
+    assert list(build_plan(config).sites) == ["glimmer"]
+    assert list_open_incidents(index, config) == []
 
 
 def test_every_attribute_of_a_site_is_checked_unless_any_value_works():
