@@ -2,14 +2,19 @@
 
 import random
 from collections.abc import Iterator
+from contextlib import closing
 
 import pytest
 
-from aggregator.index import Index, Search
+from aggregator.index import Index, Search, open_index
+from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import Entry
 from aggregator.query.analysis import stem
 from aggregator.query.nodes import Exact
 from aggregator.query.senses import DATA, find_sense
 from aggregator.search.lookup import build_lookup, resolve_names
+from aggregator.search.name_titles import find_titles
+from aggregator.search.names import NameRecogniser
 from aggregator.text.wordlists import read_list
 from aggregator.watch.queries import parse_watch_query
 from tests.support.backends import BACKENDS, open_filled_index
@@ -150,6 +155,55 @@ def test_a_title_before_a_name_need_not_be_printed(index: Index, query: str, exp
 )
 def test_a_word_that_is_not_meant_as_a_title_still_counts(index: Index, query: str, expected: str) -> None:
     assert watch_matches(index, query) == set(expected.split())
+
+
+@pytest.mark.parametrize(
+    ("query", "occupations", "required"),
+    [
+        ("surgeon Ivo Rell", ("actor",), "surgeon"),
+        ("chef Ivo Rell", ("actor",), "chef"),
+        ("hollywood dentist Ivo Rell", ("actor",), "hollywood dentist"),
+        ("nurse Sir Ivo Rell", ("actor",), "nurse"),
+        ("biographer Ivo Rell", ("comedian",), "biographer"),
+        ("surgeon Xolvia Brackwith", ("surgeon",), "surgeon"),
+        ("singer Ivo Rell", ("actor",), ""),
+        ("Senator Ivo Rell", ("actor",), ""),
+        ("celebrity chef Ivo Rell", ("chef",), ""),
+        ("surgeon Ivo Rell", ("doctor",), ""),
+        ("golfer Ivo Rell", ("athlete",), ""),
+    ],
+)
+def test_an_occupation_outside_entertainment_is_dropped_only_if_the_person_has_it(query, occupations, required):
+    words = query.split()
+    names = NameRecogniser(Gazetteer.of([Entry.of("ivo-rell", "Ivo Rell", (), occupations=occupations)]))
+    titles = find_titles(words, names.find_names(words), names.occupations)
+    assert [word for position, word in enumerate(words[:-2]) if position not in titles] == required.split()
+
+
+def test_a_watch_for_a_persons_surgeon_does_not_match_all_their_stories(index: Index) -> None:
+    assert watch_matches(index, "surgeon Zora Quill") == set()
+
+
+@pytest.mark.parametrize(
+    ("word", "title", "is_match"),
+    [
+        ("dating", "Two vets enjoy date in park", True),
+        ("dating", "A vet is ready to date again", True),
+        ("dating", "A vet's film gets a release date", False),
+        ("dating", "A vet's trial date is set", False),
+        ("expecting", "A vet and her husband expect twins", True),
+        ("expecting", "What to expect from the vet", False),
+        ("fired", "Producers fire a vet", True),
+        ("fired", "A vet is under fire", False),
+        ("robbed", "Gunmen rob a vet", True),
+        ("robbed", "Rob Quill is a vet", False),
+    ],
+)
+def test_a_bare_word_in_a_headline_is_found_where_it_has_the_meaning(word, title, is_match, tmp_path):
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        index.put([make_story("one", title, "", at=1)])
+        index.refresh()
+        assert bool(watch_matches(index, f"+{word}")) == is_match
 
 
 def test_a_search_for_a_name_with_a_title_gives_the_results_of_the_name(find: Find) -> None:
