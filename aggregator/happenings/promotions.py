@@ -1,11 +1,13 @@
 """Recognises stories that are not news: paid posts, shopping tips, plugs for an outlet's podcast, and horoscopes."""
 
+from collections.abc import Iterable
 from functools import partial
 from urllib.parse import urlsplit
 
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Promotion, Story
+from aggregator.revisions.sections import is_section_borrowed
 
 MAX_LABEL_CHARS = 80
 MAX_TITLE_CHARS = 300
@@ -21,13 +23,15 @@ _pattern = partial(section_pattern, "promotions.txt")
 def detect_promotion(story: Story) -> Promotion | None:
     """Judge by the outlet's own filing (section, URL, byline) first, and then by the headline and the opening.
 
+    A section that the page doesn't name, such as a category in the feed, counts only as a sponsored label.
     A story that is already marked as shopping stays so, because that may have been read in its page's links.
     """
     folders = urlsplit(story.url).path.split("/")[1:-1][:MAX_PATH_SEGMENTS]
-    labels = [_normalise(label) for label in (story.section or "", *folders, *story.authors[:1])]
-    for kind in _LABELLED_KINDS:
-        if any(map(_pattern(f"{kind} label").fullmatch, labels)):
-            return kind
+    section = story.section or ""
+    if is_section_borrowed(story) and not is_sponsored_label(section):
+        section = ""
+    if labelled_kind := find_labelled_kind((section, *folders, *story.authors[:1])):
+        return labelled_kind
     title = story.title[:MAX_TITLE_CHARS].lower()
     for kind in _TITLED_KINDS:
         if _pattern(f"{kind} title").search(title):
@@ -44,6 +48,15 @@ def detect_promotion(story: Story) -> Promotion | None:
     if earns_commission and set(detect_happenings(story.title)) <= _SHOP_HAPPENINGS:
         return "shopping"
     return "plug" if _pattern("plug opening").search(first_paragraph.lower()) else None
+
+
+def find_labelled_kind(labels: Iterable[str]) -> Promotion | None:
+    """Return the kind of promotion that one of these sections, folders or bylines names, such as "Shopping"."""
+    normalised = [_normalise(label) for label in labels]
+    for kind in _LABELLED_KINDS:
+        if any(map(_pattern(f"{kind} label").fullmatch, normalised)):
+            return kind
+    return None
 
 
 def discloses_commission(paragraph: str) -> bool:

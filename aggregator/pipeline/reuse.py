@@ -63,7 +63,7 @@ class ReusableStages:
         """Return the checksum of a story that these stages have just analysed. It is empty if it can't be reused."""
         if not self.stages or not self._version:
             return ""
-        timeless = replace(story, fetched=_ANY_TIME, first_seen=_ANY_TIME)  # these two differ at each fetch
+        timeless = replace(story, fetched=_ANY_TIME, first_seen=_ANY_TIME, fetches=())  # these differ at each fetch
         try:
             content = to_json(timeless)
         except ValueError:  # the text has a lone surrogate

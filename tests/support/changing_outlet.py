@@ -22,6 +22,7 @@ class Post:
 
     target: the post that its URLs redirect to while it is deleted. changes: the kinds that it has gone through.
     updated: what its page says. has_time: False if the outlet gives only the day of publication.
+    category: of its entry in the feed. section: the one that its page names.
     """
 
     number: int
@@ -36,6 +37,8 @@ class Post:
     changes: set[str] = field(default_factory=set)
     updated: datetime | None = None
     has_time: bool = True
+    category: str = ""
+    section: str = ""
 
     @property
     def printed_date(self) -> str:
@@ -152,8 +155,10 @@ class ChangingOutlet:
         if post.updated:
             date += f'<meta property="article:modified_time" content="{post.updated.isoformat()}">'
         text = "".join(f"<p>{paragraph}</p>" for paragraph in post.paragraphs)
-        head = f'<html lang="en"><head><title>{post.title}</title>{date if self.prints_dates else ""}</head>'
-        return 200, post.urls[-1], f"{head}<body><article><h1>{post.title}</h1>{text}</article></body></html>"
+        head = f'<html lang="en"><head><title>{post.title}</title>{date if self.prints_dates else ""}'
+        if post.section:
+            head += f'<meta property="article:section" content="{post.section}">'
+        return 200, post.urls[-1], f"{head}</head><body><article><h1>{post.title}</h1>{text}</article></body></html>"
 
     def _add_url(self, post: Post, url: str = "") -> None:
         folder = f"news/{870_001 + post.number}" if self._has_numbers else "news"
@@ -164,6 +169,7 @@ class ChangingOutlet:
         items = "".join(
             f"<item><title>{post.title}</title><link>{post.urls[-1]}</link>"
             f"<pubDate>{format_datetime(post.published) if post.has_time else ''}</pubDate>"
+            f"{f'<category>{post.category}</category>' if post.category else ''}"
             f"<description>{post.summary if self._has_summaries else ''}</description></item>"
             for post in reversed(self.online + self._copies)
             if post.is_in_feed

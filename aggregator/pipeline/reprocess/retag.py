@@ -9,6 +9,7 @@ from itertools import islice
 from aggregator.config import Config
 from aggregator.index import Index, open_configured_index
 from aggregator.model import Story
+from aggregator.pipeline.reprocess.false_promotions import free_false_promotions
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
 from aggregator.query.visibility import ALL_STORED
 from aggregator.revisions.corrections import without_corrections
@@ -45,6 +46,7 @@ def retag_index(config: Config, on_progress: Callable[[RetagStats], None] = lamb
         stories = map(without_corrections, index.scan(ALL_STORED))
         while batch := list(islice(stories, BATCH_SIZE)):
             stats += _retag_batch(batch, index, pool)
+            stats += RetagStats(changed=free_false_promotions(index, config, batch))
             on_progress(stats)
         index.refresh()
     return stats

@@ -17,6 +17,7 @@ from aggregator.index.maintenance import upgrade_fulltext
 from aggregator.index.retag_queue import UPGRADE, QueuedTask, RetagTask, list_tasks, queue_version_change, save_progress
 from aggregator.model import FIRST_YEAR, LAST_YEAR, Story
 from aggregator.people.tagger import current_gazetteer
+from aggregator.pipeline.reprocess.false_promotions import free_false_promotions
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
 from aggregator.query.nodes import Between, any_of
@@ -99,6 +100,8 @@ class QueueRetagger:
             self._free_false_duplicates(stories, now)
 
         written = self._index.retag(changed) if changed else 0
+        if queued.entry.key == UPGRADE:  # the watches do report these stories, if they are recent enough
+            written += free_false_promotions(self._index, self._config, stories)
         self.stats += RetagStats(read=len(stories), changed=written)
         save_progress(self._index, queued, response.next)
         return response.next is not None or self._next_task(now) is not None
