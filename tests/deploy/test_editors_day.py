@@ -2,9 +2,6 @@
 
 import json
 import re
-import shutil
-import subprocess
-import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
@@ -15,7 +12,7 @@ from zoneinfo import ZoneInfo
 import httpx2
 import pytest
 
-from tests.support.deployments import Deployment, Restrictions, install_wheel
+from tests.support.deployments import Deployment, Restrictions, install_wheel, make_public_folder
 from tests.support.forms import FormUser, get_notices
 from tests.support.mail import Mailbox, run_mail_server
 from tests.support.mock_site import MockSite
@@ -28,18 +25,6 @@ from tests.support.waiting import WAIT_LIMIT_S
 pytestmark = pytest.mark.timeout(1500)
 POLL_S = 0.2
 EARLIER_CHANGE = {"number": 1, "at": "2026-01-01T00:00:00+00:00", "do": "add", "with": {"name": "Teo Brandt"}}
-
-
-@contextmanager
-def make_public_folder() -> Iterator[Path]:
-    """Only its owner can enter the folder of pytest."""
-    folder = Path(tempfile.mkdtemp(prefix="deployment-"))
-    folder.chmod(0o755)
-    try:
-        yield folder
-    finally:
-        subprocess.run(["find", folder, "-type", "d", "-exec", "chmod", "u+w", "{}", "+"], check=True)
-        shutil.rmtree(folder)
 
 
 @pytest.fixture(scope="module")

@@ -11,8 +11,8 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
 
-def make_tls_context() -> tuple[ssl.SSLContext, bytes]:
-    """Return a server context with a new self-signed certificate, and that certificate as PEM."""
+def make_certificate() -> tuple[bytes, bytes]:
+    """Return a new private key and its self-signed certificate, both as PEM."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "127.0.0.1")])
     now = datetime.now(UTC)
@@ -26,7 +26,12 @@ def make_tls_context() -> tuple[ssl.SSLContext, bytes]:
     private = key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )
-    public = certificate.public_bytes(serialization.Encoding.PEM)
+    return private, certificate.public_bytes(serialization.Encoding.PEM)
+
+
+def make_tls_context() -> tuple[ssl.SSLContext, bytes]:
+    """Return a server context with a new self-signed certificate, and that certificate as PEM."""
+    private, public = make_certificate()
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     with tempfile.TemporaryDirectory() as folder:
         pem = Path(folder) / "server.pem"

@@ -13,8 +13,9 @@ import stat
 import subprocess
 import sys
 import sysconfig
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from importlib.metadata import PackageNotFoundError, distribution
 from pathlib import Path
@@ -65,6 +66,18 @@ class Restrictions:
         environment = dict(pair.split("=", 1) for pair in shlex.split(get("ENV")))
         user_id = int(get("USER").partition(":")[0])
         return cls(user_id, get("WORKDIR"), tuple(json.loads(get("VOLUME"))), environment, (*json.loads(get("CMD")),))
+
+
+@contextmanager
+def make_public_folder() -> Iterator[Path]:
+    """Only its owner can enter the folder of pytest."""
+    folder = Path(tempfile.mkdtemp(prefix="deployment-"))
+    folder.chmod(0o755)
+    try:
+        yield folder
+    finally:
+        subprocess.run(["find", folder, "-type", "d", "-exec", "chmod", "u+w", "{}", "+"], check=True)
+        shutil.rmtree(folder)
 
 
 def install_wheel(folder: Path, gazetteer_dir: Path) -> Path:

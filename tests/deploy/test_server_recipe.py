@@ -1,0 +1,185 @@
+"""The recipe in docs/serving.md leads to a service that works behind nginx and its password."""
+
+import os
+import re
+import ssl
+from collections.abc import Iterator
+from contextlib import ExitStack
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+from zoneinfo import ZoneInfo
+
+import httpx2
+import pytest
+
+from tests.support.deployments import install_wheel, make_public_folder
+from tests.support.forms import FormUser, find_link_in_last_mail, get_notices
+from tests.support.mail import Mailbox, run_mail_server
+from tests.support.mock_site import MockSite
+from tests.support.pages import TITLE, make_article
+from tests.support.project import wait_until
+from tests.support.server_recipe import HOST, PAGE, READER, STEPS, RecipeServer
+from tests.support.waiting import WAIT_LIMIT_S
+
+pytestmark = pytest.mark.timeout(1500)
+PUBLISHED = (datetime.now(UTC) - timedelta(hours=26)).astimezone(ZoneInfo("Europe/London"))  # on a day that has ended
+SETTINGS = {
+    "SPIDER_MODULES": "spiders",  # no command can reach a real site
+    "DOWNLOAD_DELAY": "0",
+    "READ_PROCESSES": "1",
+    "WEB_RATE": "1000",
+    "JOBS": "{}",  # each would start a process at once
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Installation:
+    """The result of the recipe. key: the first editor's."""
+
+    server: RecipeServer
+    mailbox: Mailbox
+    key: str
+
+    def connect(self, **options: Any) -> httpx2.Client:
+        """Return a client for nginx. options: for httpx2.Client."""
+        trusted = ssl.create_default_context(cafile=self.server.certificate)
+        address = self.server.address
+        return httpx2.Client(base_url=address, verify=trusted, timeout=WAIT_LIMIT_S, trust_env=False, **options)
+
+
+@pytest.fixture(scope="module")
+def installation(small_gazetteer_dir: Path) -> Iterator[Installation]:
+    """Follow the recipe with a site on loopback instead of the shipped ones, and wait until it has been crawled."""
+    with make_public_folder() as root, run_mail_server(root) as mailbox, MockSite() as site, ExitStack() as processes:
+        server = RecipeServer(root, mailbox, SETTINGS | {"ALLOWED_PRIVATE_HOSTS": site.address}, processes)
+        install_wheel(root / "opt" / "aggregator", small_gazetteer_dir)
+        server.follow(STEPS[0])
+        date = f'<meta property="article:published_time" content="{PUBLISHED.isoformat()}">'
+        site.put("/story/lighthouse", make_article(head=date))
+        server.run(f"aggregator sites add {site.add_feed('/feed', '/story/lighthouse')} --name paper")
+        output = "".join(map(server.follow, STEPS[1:]))
+        wait_until(lambda: "crawl paper: " in (root / "service.log").read_text(), poll_s=0.2)
+        yield Installation(server, mailbox, re.findall(r"agg_\w+", output)[0])
+
+
+@pytest.fixture
+def visitor(installation: Installation) -> Iterator[httpx2.Client]:
+    """Somebody who has neither the password nor a key."""
+    with installation.connect() as client:
+        yield client
+
+
+@pytest.fixture
+def reader(installation: Installation) -> Iterator[httpx2.Client]:
+    with installation.connect(auth=READER, headers={"Origin": installation.server.address}) as client:
+        yield client
+
+
+@pytest.fixture
+def program(installation: Installation) -> Iterator[httpx2.Client]:
+    """A program that has a key, but not the password."""
+    with installation.connect(headers={"Authorization": f"Bearer {installation.key}"}) as client:
+        yield client
+
+
+def is_stopped_by_nginx(response: httpx2.Response) -> bool:
+    return response.status_code == 401 and response.headers["WWW-Authenticate"].startswith("Basic")
+
+
+def test_the_lines_to_copy_begin_within_the_first_300_words() -> None:
+    assert len(PAGE.partition(STEPS[0])[0].split()) < 300
+
+
+def test_http_redirects_to_https(installation: Installation, visitor: httpx2.Client) -> None:
+    response = visitor.get(f"http://127.0.0.1:{installation.server.http_port}/search?q=quill")
+    assert (response.status_code, response.headers["Location"]) == (301, f"https://{HOST}/search?q=quill")
+
+
+@pytest.mark.parametrize("path", ["/search?q=lighthouse", "/feeds/search.atom", "/api/v1/search", "/search.csv"])
+def test_only_a_reader_with_the_password_gets_the_news(
+    reader: httpx2.Client, visitor: httpx2.Client, path: str
+) -> None:
+    assert "/story/lighthouse" in reader.get(path).raise_for_status().text
+    assert is_stopped_by_nginx(visitor.get(path))
+    assert is_stopped_by_nginx(visitor.get(path, auth=("reader", "wrong")))
+    assert is_stopped_by_nginx(visitor.get(path, headers={"Authorization": "Bearer wrong"}))
+
+
+@pytest.mark.parametrize("path", ["/", "/metrics", "/sign-in", "/digests", "/pictures/1"])
+def test_other_pages_need_the_password_too(visitor: httpx2.Client, path: str) -> None:
+    assert is_stopped_by_nginx(visitor.get(path))
+
+
+def test_a_feed_links_to_the_public_address(installation: Installation, reader: httpx2.Client) -> None:
+    assert f'href="{installation.server.address}/feeds/search.atom' in reader.get("/feeds/search.atom").text
+
+
+def test_each_route_of_the_api_asks_for_either_the_password_or_a_key(
+    reader: httpx2.Client, visitor: httpx2.Client
+) -> None:
+    expected, challenges = {}, {}
+    for path, operations in reader.get("/api/v1/openapi.json").json()["paths"].items():
+        for method, operation in operations.items():
+            response = visitor.request(method, re.sub(r"\{\w+\}", "x", path))
+            challenges[method, path] = response.headers.get("WWW-Authenticate", "").partition(" ")[0]
+            expected[method, path] = "Bearer" if "security" in operation else "Basic"
+    assert set(expected.values()) == {"Basic", "Bearer"}
+    assert challenges == expected
+
+
+def test_an_editor_signs_in_and_submits_a_form(installation: Installation, reader: httpx2.Client) -> None:
+    editor = FormUser(reader, None)  # type: ignore[arg-type]
+    editor.press(editor.open("/sign-in"), "Sign in", key=installation.key)
+    assert [cookie.secure for cookie in reader.cookies.jar] == [True]
+    added = editor.press(editor.open("/corrections/people"), "Add the person", name="Mira Solano")
+    assert "Added the person Mira Solano" in get_notices(added)
+
+
+def test_a_key_adds_a_watch_whose_feed_needs_no_password(program: httpx2.Client, visitor: httpx2.Client) -> None:
+    watch = {"name": "coast", "query": "lighthouse", "to": ["feed"]}
+    assert program.post("/api/v1/watchlists", json=watch).status_code == 201
+    (path,) = re.findall(r"/feeds/watches/[\w-]+\.atom", program.get("/api/v1/watchlists/coast").text)
+    assert "coast" in visitor.get(path).raise_for_status().text
+
+
+def test_the_last_step_sends_a_mail(installation: Installation) -> None:
+    assert installation.mailbox.recipients[0] == ["ada@example.org"]
+
+
+def test_a_broken_site_is_reported_by_mail(installation: Installation) -> None:
+    installation.server.run("echo 'not Python' > /srv/aggregator/spiders/broken.py; ! aggregator health --tell")
+    assert installation.mailbox.recipients[-1] == ["ada@example.org"]
+    assert "broken" in installation.mailbox.mails[-1]["Subject"]
+
+
+def test_a_recipient_unsubscribes_without_the_password(installation: Installation, visitor: httpx2.Client) -> None:
+    server, mailbox = installation.server, installation.mailbox
+    server.run(f"aggregator digest send --date {PUBLISHED.date()} --to mail:cy@example.org")
+    assert TITLE in mailbox.mails[-1].get_body(("plain",)).get_content()  # type: ignore[union-attr]
+    path = find_link_in_last_mail(mailbox, "unsubscribe")
+    assert f"<{server.address}{path}>" in mailbox.mails[-1]["List-Unsubscribe"]
+
+    page = FormUser(visitor, None).open(path)  # type: ignore[arg-type]
+    files = page.xpath("//script/@src | //link[@rel='stylesheet' or @rel='icon']/@href")
+    assert {visitor.get(file).status_code for file in files} == {200}
+    response = visitor.post(path, data={"List-Unsubscribe": "One-Click"})
+    assert 'value="subscribe"' in response.raise_for_status().text
+    assert path not in (server.root / "etc" / "nginx" / "access.log").read_text()
+
+
+def test_the_link_to_confirm_an_address_needs_no_password(visitor: httpx2.Client) -> None:
+    assert "Copy all of it from the mail" in visitor.get("/confirm/cut/off").text
+
+
+def test_the_daily_backup_is_intact_and_replaces_those_that_are_old(installation: Installation) -> None:
+    backups = installation.server.root / "var" / "backups" / "aggregator"
+    (first,) = backups.glob("*Z")
+    old, notes = backups / "20200101T000000Z", backups / "notes"
+    for folder in (old, notes):
+        folder.mkdir()
+        os.utime(folder, (0, 0))
+    installation.server.run("/etc/cron.daily/aggregator-backup")
+    assert (old.exists(), notes.exists(), first.exists()) == (False, True, True)
+    assert "is intact" in installation.server.run("aggregator restore /var/backups/aggregator --check")
