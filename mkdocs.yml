@@ -93,15 +93,23 @@ nav:
       - cli.md
       - settings.md
       - formats.md
+      - sites-reference.md
+      - scrapy-reference.md
+      - elasticsearch-reference.md
+      - elasticsearch-fields.md
+      - upgrading-older.md
       - python-reference.md
   - Internals:
       - design.md
+      - internals/crawling.md
       - internals/extraction.md
       - internals/people.md
       - internals/labels.md
       - internals/posts.md
       - internals/grouping.md
       - internals/ranking.md
+      - internals/indexes.md
+      - internals/server.md
       - why.md
       - internals/assumptions.md
       - benchmarks.md

@@ -70,7 +70,8 @@ def test_every_setting_is_documented_with_its_default_and_a_description() -> Non
 
 
 def test_every_site_attribute_is_documented() -> None:
-    rows = [line for line in PAGES["docs/sites.md"].splitlines() if line.startswith("| `")]
+    spec_section = PAGES["docs/sites-reference.md"].partition("## The spec of a site")[2].partition("\n#")[0]
+    rows = [line for line in spec_section.splitlines() if line.startswith("| `")]
     first_column = "\n".join(row.split(" | ")[0] for row in rows)
     assert set(re.findall(r"`([a-z_]+)`", first_column)) == {"name", *Site.__annotations__}
 

@@ -87,8 +87,8 @@ def test_verified_language_and_country_are_well_formed() -> None:
 
 
 def test_the_docs_list_exactly_the_shipped_sites() -> None:
-    page = (Path(__file__).parents[2] / "docs" / "sites.md").read_text(encoding="utf-8")
-    rows = [line for line in page.partition("## Shipped sites")[2].splitlines() if "`" in line]
+    page = (Path(__file__).parents[2] / "docs" / "sites-reference.md").read_text(encoding="utf-8")
+    rows = [line for line in page.partition("## Shipped sites")[2].splitlines() if line.startswith("|") and "`" in line]
     expected = [
         f"| {(site.__doc__ or '').partition(':')[0]} | `{site.name}` | {site.language} | {site.country} "
         f"| {f'closed since {site.closed_since}' if site.closed_since else site.disabled_because} |"

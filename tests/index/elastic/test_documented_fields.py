@@ -1,4 +1,4 @@
-"""docs/elasticsearch.md describes the fields that the indices really have."""
+"""docs/elasticsearch-fields.md describes the fields that the indices really have."""
 
 import json
 import re
@@ -14,7 +14,7 @@ from aggregator.model import Correction
 from tests.support.backends import request_json
 from tests.support.newsroom import ODALYS, make_full_story
 
-DOCUMENT = (Path(__file__).parents[3] / "docs" / "elasticsearch.md").read_text(encoding="utf-8")
+DOCUMENT = (Path(__file__).parents[3] / "docs" / "elasticsearch-fields.md").read_text(encoding="utf-8")
 HEADINGS = {
     "stories": ("Stories", "Internal fields of stories"),
     "pages": ("The page log",),
