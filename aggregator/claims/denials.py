@@ -153,17 +153,11 @@ def _may_report_denial(sentence: Sentence) -> bool:
 def _find_contradicting_speaker(article: Article, sentence: Sentence) -> Subject | None:
     """The speaker of a sentence such as: "It is not true," her rep told us."""
     calls_it_false = bool(_FALSEHOOD.search(sentence.lower))
-    negates_headline = (
-        bool(_NEGATION.search(sentence.lower))
-        and not _NEGATION.search(article.headline.lower)
-        and article.count_shared_words(sentence) > 0
-        and any(map(is_hearsay, article.body))
-    )
     for verb in _REPORTING_VERB.finditer(sentence.narration):
         subject = find_subject(sentence, verb.start())
         if subject is None or subject.kind not in _DENIERS:
             continue
-        if subject.kind == "representative" and (calls_it_false or negates_headline):
+        if subject.kind == "representative" and calls_it_false:
             return subject
         if calls_it_false and _RUMOUR.search(article.headline.narration):
             return subject

@@ -1,10 +1,12 @@
 """Chooses the evidence to show for an event. An event has no verdict of its own."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
 from aggregator.clusters.denials import denies
+from aggregator.clusters.shown_labels import show_label
 from aggregator.model import Citation, Evidence, Story
 from aggregator.people.spelling.fold import key
 
@@ -28,7 +30,7 @@ def cite(story: Story) -> Citation | None:
 
 
 def is_headline_on_record(evidence: Evidence) -> bool:
-    """Whether the evidence only calls a headline "on the record", which tells its reader nothing."""
+    """Whether the evidence only calls a headline "on the record". Only programs of earlier releases ask."""
     return evidence.label == "on_record" and evidence.field == "title"
 
 
@@ -64,6 +66,19 @@ def group_citations(stories: Iterable[Story]) -> tuple[CitationGroup, ...]:
         else:
             groups.append([statement])
     return tuple(CitationGroup(first.citation, tuple(later.citation for later in rest)) for first, *rest in groups)
+
+
+def group_shown_citations(stories: Iterable[Story]) -> tuple[CitationGroup, ...]:
+    """Like `group_citations`, with only the labels that readers see.
+
+    Only labels with the same heading are folded, so that a plain heading never hides a red one.
+    """
+    by_heading: dict[str, list[Story]] = defaultdict(list)
+    for story in stories:
+        if label := show_label(story):
+            by_heading[label.heading].append(story)
+    groups = [group for alike in by_heading.values() for group in group_citations(alike)]
+    return tuple(sorted(groups, key=lambda group: (group.citation.at, group.citation.story)))
 
 
 def compact_name(name: str) -> str:

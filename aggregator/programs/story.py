@@ -6,6 +6,7 @@ from html import escape
 from typing import Any, Final, Protocol, Self, overload
 
 from aggregator import model
+from aggregator.clusters.shown_labels import show_label
 from aggregator.digest.excerpt import excerpt
 from aggregator.errors import BadInput
 from aggregator.pipeline.exports import story_to_dict
@@ -26,8 +27,8 @@ class Story(model.Story):
 
     people: the celebrities in the story, beginning with the one whom it is most about. Each has the role "about" or
         "mention".
-    label, sentence: the label describes the outlet's sentence, and doesn't say what is true. Show the two only
-        together, and name the outlet.
+    label, sentence: the label is a rough estimate that describes the outlet's sentence, and doesn't say what is true.
+    shown_heading: what our pages call the label. Show it only with the sentence, and name the outlet.
     """
 
     __slots__ = ()
@@ -46,6 +47,12 @@ class Story(model.Story):
     def label(self) -> model.EvidenceLabel | None:
         """How the main claim is sourced, such as "unnamed_source" or "denial". None for most stories."""
         return self.evidence.label if self.evidence else None
+
+    @property
+    def shown_heading(self) -> str | None:
+        """The heading that readers see above `sentence`. None if the label is too unreliable to show."""
+        label = show_label(self)
+        return label.heading if label else None
 
     @property
     def sentence(self) -> str | None:

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 from itertools import islice
 
+from aggregator.clusters.shown_labels import show_label
 from aggregator.errors import BadInput
 from aggregator.index import Hit, Index, Search
 from aggregator.index.base import MAX_BUCKETS
@@ -255,7 +256,7 @@ class _SectionBuilder:
             search = replace(search, after=page.next)
 
     def _list_story(self, story: Story, is_in_headline: bool) -> ReportStory:
-        evidence = None if story.is_withdrawn else story.evidence
+        label = None if story.is_withdrawn else show_label(story)
         return ReportStory(
             at=self._local_time(story),
             outlet=self.outlet(story.site),
@@ -263,21 +264,28 @@ class _SectionBuilder:
             url=join_url("", story.url),
             authors=sanitize(", ".join(story.authors)),
             is_in_headline=is_in_headline,
-            label=evidence.heading if evidence else "",
-            sentence=sanitize(evidence.sentence) if evidence else "",
+            label=label.heading if label else "",
+            sentence=sanitize(label.sentence) if label else "",
             withdrawal=next(story_marks(story), "") if story.is_withdrawn else "",
         )
 
     def _statements(self, hits: Sequence[Hit]) -> Iterator[ReportStatement]:
-        """The newest allegation and the newest denial of each event."""
+        """The newest statement of each event under each heading."""
         seen = set()
         for story in (hit.story for hit in hits):
-            evidence = story.evidence
-            if evidence is None or story.is_withdrawn or (story.cluster, evidence.label) in seen:
+            label = show_label(story)
+            if label is None or story.is_withdrawn or (story.cluster, label.heading) in seen:
                 continue
-            seen.add((story.cluster, evidence.label))
-            outlet, url = self.outlet(story.site), join_url("", story.url)
-            yield ReportStatement(evidence.label, sanitize(evidence.sentence), outlet, url, self._local_time(story))
+            seen.add((story.cluster, label.heading))
+            yield ReportStatement(
+                label=label.label,
+                sentence=sanitize(label.sentence),
+                outlet=self.outlet(story.site),
+                url=join_url("", story.url),
+                at=self._local_time(story),
+                shown_heading=label.heading,
+                is_red=label.is_red,
+            )
 
     def _local_time(self, story: Story) -> datetime:
         if story.published_precision == "day":

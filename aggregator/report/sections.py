@@ -70,17 +70,22 @@ class ReportCount:
 
 @dataclass(frozen=True, slots=True)
 class ReportStatement:
-    """An allegation or a denial in a story about a person, in the outlet's words. It may concern somebody else."""
+    """An allegation or a denial in a story about a person, in the outlet's words. It may concern somebody else.
+
+    shown_heading, is_red: as in `ShownLabel`.
+    """
 
     label: EvidenceLabel
     sentence: str
     outlet: str
     url: str
     at: datetime
+    shown_heading: str = ""
+    is_red: bool = False
 
     @property
     def heading(self) -> str:
-        return EVIDENCE_HEADINGS[self.label]
+        return self.shown_heading or EVIDENCE_HEADINGS[self.label]
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +93,7 @@ class ReportStory:
     """A story that names a person.
 
     is_in_headline: the headline names them, and not only the text.
-    label, sentence: its evidence; empty if it has none. withdrawal: "removed", "retracted" or empty.
+    label, sentence: its label as readers see it, or empty. withdrawal: "removed", "retracted" or empty.
     """
 
     at: datetime

@@ -57,6 +57,28 @@ def test_an_old_verdict_is_never_shown(run: CliRunner, data_dir: Path, arguments
     assert not [words for words in ("confirmed", "seen in public", "on the record", "had it first") if words in output]
 
 
+@pytest.mark.parametrize("arguments", list_commands(LABELLED.id))
+@pytest.mark.parametrize(
+    ("title", "sentence", "expected"),
+    [
+        (TITLE, SENTENCE, ""),
+        (f"{TITLE}, Source Says", "Her rep denied the report.", "Also reported · quaystreet: “Her rep denied"),
+        ("Odalys Merrowick Denies Engagement", "", "Denial reported · quaystreet, in this headline"),
+    ],
+    ids=["late source", "late denial", "headline"],
+)
+def test_commands_show_only_the_reliable_form_of_a_label(
+    run: CliRunner, data_dir: Path, arguments: tuple[str, ...], title: str, sentence: str, expected: str
+) -> None:
+    story = label_story(replace(LABELLED, title=title, body=f"{BACKGROUND} " * 4 + sentence))
+    assert story.evidence
+    store_story(data_dir, story)
+    output = run(*arguments).stdout
+    headings = [heading for heading in ("Unnamed source", "Denial reported", "Also reported") if heading in output]
+    assert "".join(headings) == expected.partition(" · ")[0]
+    assert expected in output
+
+
 def test_json_has_the_label_with_its_sentence_and_speaker(run: CliRunner, data_dir: Path) -> None:
     store_story(data_dir, LABELLED)
     line = json.dumps({"id": 1, "title": TITLE, "text": LABELLED.body}).encode()

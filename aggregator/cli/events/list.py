@@ -10,10 +10,9 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sites, Until
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
-from aggregator.cli.terminal.formatting import format_evidence, format_time, pluralize, print_indented
+from aggregator.cli.terminal.formatting import format_shown_label, format_time, pluralize, print_indented
 from aggregator.cli.terminal.output import print_lines, print_message, spinner, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
-from aggregator.clusters.citations import is_headline_on_record
 from aggregator.config import Config
 from aggregator.model import Cluster, to_dict
 from aggregator.query.nodes import all_of
@@ -107,6 +106,8 @@ def _event_lines(event: Cluster, outlets: Mapping[str, str], clock: Clock) -> It
     yield Text(f"{size} · latest {format_time(event.last_seen, clock)} · heat {event.heat:.2f}", "dim")
     if event.people:
         yield Text(sanitize(", ".join(person.name for person in event.people[:MAX_PEOPLE])), "cyan")
-    if (citation := event.citation) and not is_headline_on_record(citation.evidence):
-        yield Text(format_evidence(citation.evidence, outlets.get(citation.site, citation.site)))
+    if citation := event.citation:
+        outlet = outlets.get(citation.site, citation.site)
+        if label := format_shown_label(citation, outlet, event.headline):
+            yield Text(label)
     yield Text(f"aggregator clusters show {sanitize(event.id)}", "green")

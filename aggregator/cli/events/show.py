@@ -10,10 +10,10 @@ from rich.text import Text
 from aggregator.attribution import load as load_outlets
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.stories.story import find_story
-from aggregator.cli.terminal.formatting import add_row, format_evidence, format_time, make_table
+from aggregator.cli.terminal.formatting import add_row, format_shown_label, format_time, make_table
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
-from aggregator.clusters.citations import group_citations
+from aggregator.clusters.citations import group_shown_citations
 from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
 from aggregator.clusters.coverage.mermaid import mermaid
 from aggregator.config import Config
@@ -41,7 +41,7 @@ def show_event(
 ) -> None:
     """Show how outlets covered an event: a timeline, who credits whom, and what each says about its source.
 
-    The command says that an outlet "had it first" only if another outlet credits it or links to it as the original.
+    The command says that an outlet "had it first" only if two other outlets credit it.
 
     Examples:
 
@@ -100,12 +100,12 @@ def _print_coverage(coverage: Coverage, stories: Sequence[Story], clock: Clock) 
         line = f"earliest fetched: {earliest_fetched.name}; earliest by its own date: {earliest_dated.name}"
         console.print(Text(sanitize(line)))
     console.print()
-    table = make_table("published", "fetched", "outlet", "role", "reason", "adds")
+    table = make_table("published", "fetched", "outlet", "sources")
     for entry in coverage.timeline:
         add_row(table, *_timeline_cells(entry, clock))
     console.print(table)
     outlets = {entry.story: entry.name for entry in coverage.timeline}
-    if quotations := list(_format_citations(stories, outlets, clock)):
+    if quotations := list(_format_citations(stories, outlets, lead.title, clock)):
         console.print()
         console.print(Text("what the outlets wrote", "bold"))
         for quotation in quotations:
@@ -120,17 +120,15 @@ def _timeline_cells(entry: TimelineEntry, clock: Clock) -> tuple[str, ...]:
     else:
         published = format_time(entry.dated, clock)
     is_explained_above = entry.role in ("broke", "undecided")
-    reason = "" if is_explained_above else entry.reason
     outlet = f"{entry.name} ({', '.join(entry.marks)})" if entry.marks else entry.name
-    verdict = (entry.role, reason, "; ".join(entry.news)) if entry.reason else ("", "", "")
-    return published, format_time(entry.seen, clock), outlet, *verdict
+    return published, format_time(entry.seen, clock), outlet, "" if is_explained_above else entry.reason
 
 
-def _format_citations(stories: Sequence[Story], outlets: dict[str, str], clock: Clock) -> Iterator[str]:
+def _format_citations(stories: Sequence[Story], outlets: dict[str, str], headline: str, clock: Clock) -> Iterator[str]:
     """The labelled sentences in time order, with repeats of one source on one line. outlets: names, by story id."""
-    for group in group_citations(stories):
+    for group in group_shown_citations(stories):
         citation = group.citation
-        line = f"{format_time(citation.at, clock)}  {format_evidence(citation.evidence, outlets[citation.story])}"
+        line = f"{format_time(citation.at, clock)}  {format_shown_label(citation, outlets[citation.story], headline)}"
         if repeated_by := dict.fromkeys(outlets[repeat.story] for repeat in group.repeats):
             line += f" (repeated by {sanitize(', '.join(repeated_by))})"
         yield line

@@ -11,7 +11,7 @@ from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sit
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
 from aggregator.cli.stories.correct import command_line_corrector
-from aggregator.cli.terminal.formatting import format_evidence, format_time, pluralize, print_indented
+from aggregator.cli.terminal.formatting import format_shown_label, format_time, pluralize, print_indented
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.errors import BadInput
@@ -164,5 +164,6 @@ def _print_event(event: ThreadEvent, outlets: Mapping[str, str], clock: Clock, s
     details = (format_time(event.at, clock), outlets.get(event.site, event.site), f"event {event.id}")
     print_indented(console, Text(sanitize(" · ".join(details)), "dim"))
     if denial := event.denial:
-        print_indented(console, Text(format_evidence(denial.evidence, outlets.get(denial.site, denial.site))))
+        outlet = outlets.get(denial.site, denial.site)
+        print_indented(console, Text(format_shown_label(denial, outlet, event.headline)))
     print_indented(console, Text(sanitize(event.url), "dim"))

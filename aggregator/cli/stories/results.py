@@ -9,15 +9,14 @@ from rich.text import Text
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.stories.facets import format_facets
 from aggregator.cli.terminal.formatting import (
-    format_evidence,
     format_published,
+    format_shown_label,
     indent,
     pluralize,
     print_indented,
     sanitize_fragment,
 )
 from aggregator.cli.terminal.output import stdout_console
-from aggregator.clusters.citations import is_headline_on_record
 from aggregator.index import Hit, IndexResponse
 from aggregator.index.highlight import END, START
 from aggregator.model import Story
@@ -64,7 +63,7 @@ def print_results(
         event = result.events.get(story.cluster or "")
         if event and (other_coverage := describe_other_coverage(event)):
             command = f"aggregator search cluster:{sanitize(event.cluster)}"
-            print_indented(console, Text(f"and {other_coverage}: {command}", "green"))
+            print_indented(console, Text(f"and {other_coverage} on the same event: {command}", "green"))
         if event and event.stories > event.sites > 1:
             print_indented(console, Text(f"+{event.stories - 1:,} stories in all", "green"))
         if components := reasons.get(story.id):
@@ -118,8 +117,8 @@ def _hit_lines(hit: Hit, outlet: str, clock: Clock, is_mention: bool) -> Iterato
         yield _people_line(story)
     for excerpt in hit.excerpts:
         yield highlight_matches(excerpt)
-    if story.evidence and not is_headline_on_record(story.evidence):
-        yield Text(format_evidence(story.evidence, outlet))
+    if label := format_shown_label(story, outlet, story.title):
+        yield Text(label)
 
 
 def _metadata_line(story: Story, outlet: str, clock: Clock) -> Text:

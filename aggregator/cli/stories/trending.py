@@ -38,8 +38,8 @@ def show_trending(
 ) -> None:
     """List celebrities who are in the news more than usual.
 
-    The number of a person's stories in the last hours is compared with their usual number in the days before.
-    Duplicates are not counted. Minors and private people are left out.
+    The number of stories about a person in the last hours is compared with their usual number in the days before.
+    Passing mentions and duplicates are not counted. Minors and private people are left out.
 
     Examples:
 

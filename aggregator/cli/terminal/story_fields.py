@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 from rich.console import Console
 from rich.text import Text
 
-from aggregator.cli.terminal.formatting import format_evidence
+from aggregator.cli.terminal.formatting import format_shown_label
 from aggregator.model import Evidence, Story
 from aggregator.text.printable import sanitize
 
@@ -17,11 +17,9 @@ def format_authors(story: Story) -> str:
 
 
 def format_label(story: Story) -> str:
-    """The story's label with its quoted sentence and outlet. Empty if it has none."""
-    if story.evidence is None:
-        return ""
+    """The story's label with its quoted sentence and outlet. Empty if readers are shown none."""
     outlet = story.publisher or story.site or urlsplit(story.url).hostname or "this page"
-    return format_evidence(story.evidence, outlet)
+    return format_shown_label(story, outlet, story.title)
 
 
 def format_media(story: Story) -> str:

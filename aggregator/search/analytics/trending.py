@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
-from aggregator.query.nodes import And, Between, Everything, Node
+from aggregator.query.nodes import And, Between, Everything, Exact, Node
 
 DEFAULT_WINDOW = timedelta(days=1)  # whole days, because outlets write more at some hours than at others
 DEFAULT_PAST = timedelta(days=28)  # whole weeks, because they write more on some days
@@ -14,13 +14,13 @@ MIN_STORIES = 2  # in the current window
 MIN_SHOWN_STORIES = 3  # on pages and in digests
 ALL_STORIES = Everything()
 MIN_SURPRISE = 1.0  # a surprise of 1 happens by chance on one day in ten
-MAX_CANDIDATES = 100  # celebrities that are compared, those with most stories now
+MAX_CANDIDATES = 100  # celebrities that are compared, those whom most stories name now
 MIN_PROBABILITY = 1e-300  # smallest probability; floats are not exact below it
 
 
 @dataclass(frozen=True, slots=True)
 class Trending:
-    """A celebrity with more stories now than usual. id: that of the person.
+    """A celebrity whom more stories are about now than usual. id: that of the person.
 
     stories: now, without duplicates.
     before: in the whole past.
@@ -51,6 +51,7 @@ def find_trending(
 ) -> tuple[Trending, ...]:
     """The celebrities whose number of stories is most surprising, among the matching stories.
 
+    Only stories about a person count. Those that only name them, as in a list of credits, don't.
     window: the time up to now. past: the time before it, with which they are compared. Time is measured in stories, not
     in days: so nobody trends only because the index has grown, or was empty for a while.
     is_listed: whether the person with an id may be returned; see `people.facts.is_listed`.
@@ -60,14 +61,14 @@ def find_trending(
     if not recent:
         return ()
     buckets = index.top_values(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
-    counts = {
-        bucket.value: bucket.stories for bucket in buckets if bucket.stories >= MIN_STORIES and is_listed(bucket.value)
-    }
-    if not counts:
-        return ()
-    earlier = index.top_values(And((query, Between(*borders[:2]))), "celebrity", len(counts), among=counts)
-    past_counts = {bucket.value: bucket.stories for bucket in earlier}
-    rated = [_rate(slug, count, past_counts.get(slug, 0), windows=before / recent) for slug, count in counts.items()]
+    rated = []
+    for bucket in buckets:
+        if bucket.stories < MIN_STORIES or not is_listed(bucket.value):
+            continue
+        # An index can list only whom its stories name, so the stories about each person are counted separately.
+        about_before, about_now = index.timeline(And((query, Exact("about", bucket.value))), borders)
+        if about_now >= MIN_STORIES:
+            rated.append(_rate(bucket.value, about_now, about_before, windows=before / recent))
     surprising = (person for person in rated if person.stories > person.expected and person.surprise >= MIN_SURPRISE)
     return tuple(sorted(surprising, key=lambda person: (-person.surprise, -person.stories, person.id))[:limit])
 

@@ -19,7 +19,7 @@ from tests.support.watches import make_outlet_story, store_as_event
 ORIGINAL_BODY = (
     "Odalys Merrowick rowed across the lake of Ober in a tin boat. Nobody on the shore believed it at first."
 )
-ORIGIN_LINE = "People had it first, at 12:00; quaystreet credits it"
+ORIGIN_LINE = "quaystreet credits People"
 CREDITING_BODY = "Odalys Merrowick rowed across the lake of Ober, PEOPLE reports."
 
 
@@ -62,18 +62,19 @@ def stories(monkeypatch: pytest.MonkeyPatch) -> list[Story]:
     return stories
 
 
-def test_a_cluster_is_shown_as_a_timeline_with_roles_and_reasons(run: CliRunner, stories: Sequence[Story]) -> None:
+def test_a_cluster_is_shown_as_a_timeline_with_credits_and_without_grades(
+    run: CliRunner, stories: Sequence[Story]
+) -> None:
     result = run("clusters", "show", stories[0].id)
     assert result.returncode == 0
     title, origin, earliest, _, header, first_row, second_row = result.stdout.splitlines()
     assert title == "Odalys Merrowick rows"
     assert origin == ORIGIN_LINE
     assert earliest == "earliest fetched: quaystreet; earliest by its own date: People"
-    assert header.split() == ["published", "fetched", "outlet", "role", "reason", "adds"]
+    assert header.split() == ["published", "fetched", "outlet", "sources"]
     assert first_row.startswith("2026-11-20 12:00  2026-11-20 13:30  People")
-    assert "broke" in first_row
-    assert "repeats" in second_row
-    assert second_row.rstrip().endswith("credits People and adds little  credits People")
+    assert first_row.split()[4:] == ["People"]
+    assert second_row.split()[4:] == ["quaystreet", "credits", "People"]
 
 
 def test_a_cluster_has_the_same_headline_as_in_the_list(run: CliRunner, data_dir: Path) -> None:

@@ -90,9 +90,10 @@ def test_the_result_does_not_depend_on_the_order_of_stories(clusters: list[Label
         assert analyse_coverage("c", stories, outlets) == expected
 
 
-def test_every_role_has_a_reason(clusters: list[LabelledCluster], outlets: Outlets) -> None:
+def test_no_reason_grades_an_outlet(clusters: list[LabelledCluster], outlets: Outlets) -> None:
     for cluster in clusters:
         coverage = analyse_coverage("c", [*cluster.stories.values()], outlets)
-        assert all(entry.reason for entry in coverage.timeline)
+        reasons = " ".join(entry.reason for entry in coverage.timeline)
+        assert not [grade for grade in ("%", "adds", "repeats", "no source", "no other") if grade in reasons]
         has_no_origin = coverage.origin.reason.startswith((UNCLEAR, "Earliest we saw"))
         assert (coverage.origin.name is None) is has_no_origin

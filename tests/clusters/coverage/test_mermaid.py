@@ -15,9 +15,9 @@ def test_the_graph_has_a_node_for_each_story_and_each_outlet_without_a_story(out
     )
     assert [*mermaid(analyse_coverage("c", [first, follow_up, copy], outlets))] == [
         "flowchart RL",
-        '    s1["People · broke<br/>Rowing"]',
-        '    s2["f1 · repeats<br/>"]',
-        '    s3["f2 · repeats<br/>"]',
+        '    s1["People<br/>Rowing"]',
+        '    s2["f1<br/>"]',
+        '    s3["f2<br/>"]',
         '    o1(["TMZ"])',
         "    s2 -->|insider| s1",
         "    s2 -->|named person| o1",

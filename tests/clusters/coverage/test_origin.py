@@ -51,12 +51,29 @@ def test_a_credited_outlet_is_first_even_if_another_story_is_earlier(find_origin
 
 def test_the_time_of_the_first_story_is_shown_in_the_readers_zone(find_origin: FindOrigin) -> None:
     original = replace(make_story_at_url("https://people.com/a/", fetched_min=5, published_min=2))
-    follow_up = make_dated_story("gab", 50, make_credit("people"))
-    assert find_origin(original, follow_up).reason == "People had it first, at 12:02; gab credits it"
-    assert (
-        find_origin(original, follow_up, zone=ZoneInfo("Asia/Tokyo")).reason
-        == "People had it first, at 21:02; gab credits it"
-    )
+    stories = original, *(make_dated_story(name, 50, make_credit("people")) for name in ("gab", "quay"))
+    assert find_origin(*stories).reason.startswith("People had it first, at 12:02; ")
+    assert find_origin(*stories, zone=ZoneInfo("Asia/Tokyo")).reason.startswith("People had it first, at 21:02; ")
+
+
+@pytest.mark.parametrize(
+    ("sites", "reason", "is_established"),
+    [
+        (["gab"], "gab credits People", False),
+        (["gab", "gab"], "gab credits People", False),
+        (["gab", "quay"], "People had it first; gab and quay credit it", True),
+    ],
+)
+def test_had_it_first_needs_credits_from_two_outlets(
+    find_origin: FindOrigin, sites: list[str], reason: str, is_established: bool
+) -> None:
+    credits = (make_credit("people"),)
+    stories = [
+        make_story_at_url(f"https://{site}.example/{n}", fetched_min=n, published_min=n, attributions=credits)
+        for n, site in enumerate(sites)
+    ]
+    origin = find_origin(*stories)
+    assert (origin.reason, origin.name, origin.is_established) == (reason, "People", is_established)
 
 
 def test_a_single_credit_among_many_stories_leaves_the_origin_unclear(find_origin: FindOrigin) -> None:
@@ -71,10 +88,7 @@ def test_a_single_credit_among_many_stories_leaves_the_origin_unclear(find_origi
 
 def test_the_outlet_credited_by_the_earliest_story_is_first(find_origin: FindOrigin) -> None:
     stories = [make_dated_story(f"z{number}", number * 5) for number in range(1, 5)]
-    assert (
-        find_origin(make_dated_story("gab", 0, make_credit("vogue")), *stories).reason
-        == "Vogue had it first; gab credits it"
-    )
+    assert find_origin(make_dated_story("gab", 0, make_credit("vogue")), *stories).reason == "gab credits Vogue"
 
 
 @pytest.mark.parametrize(
@@ -115,7 +129,7 @@ def test_a_social_post_cited_by_several_stories_is_the_origin(find_origin: FindO
     origin = find_origin(
         make_story_citing_post("gab", 3), make_story_citing_post("quay", 9), make_dated_story("echo", 30)
     )
-    assert origin.reason == "2 stories cite a post on Instagram. Earliest we saw: gab, at 12:03"
+    assert origin.reason == "2 stories mention Instagram. Earliest we saw: gab, at 12:03"
     assert origin.name == "Instagram"
     assert origin.outlet == "instagram"
     assert origin.story is None
@@ -192,7 +206,8 @@ def test_a_canonical_link_identifies_the_original_even_if_the_reprint_was_fetche
     original = make_dated_story("lantern", 0, fetched_min=60)
     reprint = replace(make_dated_story("portal", 0, fetched_min=5), original_url=original.canonical_url)
     origin = find_origin(reprint, replace(original, duplicate_of=reprint.id))
-    assert origin.reason == "lantern had it first; portal links to it as the original"
+    assert origin.reason == "portal links to lantern as the original"
+    assert not origin.is_established
     assert origin.story == original.id
     assert origin.name == "lantern"
     assert find_origin(reprint).story is None
@@ -228,4 +243,4 @@ def test_only_a_credit_for_this_news_makes_an_outlet_first(
         make_story_at_url(f"https://{site}.example/", "", body, attributor, fetched_min=9 * n, published_min=9 * n)
         for n, site in enumerate(sites)
     ]
-    assert find_origin(*stories).reason.startswith("People had it first" if is_first else "Earliest we saw")
+    assert find_origin(*stories).name == ("People" if is_first else None)

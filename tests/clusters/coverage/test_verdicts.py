@@ -28,7 +28,7 @@ def last_verdict(outlets: Outlets, *stories: Story) -> tuple[str, str]:
 @pytest.mark.parametrize("unread", [{"kind": HEADLINE}, {"published_source": "record"}], ids=["feed", "imported"])
 def test_a_summary_gets_no_verdict(outlets: Outlets, unread: dict[str, Any]) -> None:
     first, second = make_report("quay/a", 0), make_report("pier/a", 30)
-    assert last_verdict(outlets, first, second) == ("repeats", "mostly repeats quay")
+    assert last_verdict(outlets, first, second) == ("repeats", "")
     assert last_verdict(outlets, first, replace(second, **unread)) == ("undecided", "")
     assert last_verdict(outlets, first, replace(second, duplicate_of=first.id, **unread)) == ("undecided", "")
 
@@ -36,7 +36,7 @@ def test_a_summary_gets_no_verdict(outlets: Outlets, unread: dict[str, Any]) -> 
 def test_an_imported_story_with_its_whole_text_is_judged(outlets: Outlets) -> None:
     body = " ".join([BODY] * 6)
     stories = make_report("quay/a", 0, body), make_report("pier/a", 30, body, published_source="record")
-    assert last_verdict(outlets, *stories) == ("repeats", "mostly repeats quay")
+    assert last_verdict(outlets, *stories) == ("repeats", "")
 
 
 def test_an_unread_story_is_first_if_another_outlet_credits_it(outlets: Outlets) -> None:
@@ -81,8 +81,8 @@ def test_the_on_air_news_outlets_are_in_the_table_of_outlets(outlets: Outlets) -
 def test_the_time_can_be_left_out_of_an_origin(outlets: Outlets, published_min: Any, last_min: int) -> None:
     first = make_report("quay/a", 0, published_min=published_min)
     credit = (make_credit("", "Quay"),)
-    for credits, expected in (((), "Earliest we saw: quay"), (credit, "quay had it first; pier credits it")):
-        later = make_report("pier/a", 60, attributions=credits), make_report("pier/b", last_min, attributions=credits)
+    for credits, expected in (((), "Earliest we saw: quay"), (credit, "quay had it first; pier and dock credit it")):
+        later = make_report("pier/a", 60, attributions=credits), make_report("dock/b", last_min, attributions=credits)
         reason = analyse_coverage("c", [first, *later], outlets).origin.reason
         assert reason != expected
         assert without_time(reason) == expected

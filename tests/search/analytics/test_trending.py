@@ -53,6 +53,17 @@ def list_trending_ids(index: Index) -> list[str]:
     return [trend.id for trend in find_trending(index, NOW, 10)]
 
 
+def test_only_stories_about_a_person_count(index_with: IndexFactory) -> None:
+    cast = (make_person("extra", "mention"), make_person("riser", "mention"))
+    mentions = [make_story(f"cast-{n}", at=28.5, people=cast) for n in range(9)]
+    mentions += [make_story(f"old-cast-{n}", at=1 + n % 27, people=cast[1:]) for n in range(300)]
+    with index_with({"star": (10, 280), "riser": (5, 2)}) as index:
+        index.put(mentions)
+        index.refresh()
+        trends = find_trending(index, NOW, 10)
+    assert [(trend.id, trend.stories, trend.before) for trend in trends] == [("riser", 5, 2)]
+
+
 def test_a_rise_in_stories_trends_and_constant_fame_does_not(index_with: IndexFactory) -> None:
     with index_with({"star": (10, 280), "riser": (9, 28), "steady": (2, 56)}) as index:
         trends = find_trending(index, NOW, 10)
