@@ -35,9 +35,17 @@ def is_headline_on_record(evidence: Evidence) -> bool:
 
 
 def latest_denial(citations: Iterable[Citation | None]) -> Citation | None:
-    """The most recent citation that reports a denial, if there is one."""
+    """The most recent citation that reports a denial, if there is one.
+
+    A denial in a headline or an opening comes before any that stands further down, which may be about something else.
+    """
     denials = [citation for citation in citations if citation and citation.evidence.label == "denial"]
-    return max(denials, key=lambda citation: (citation.at, citation.story), default=None)
+    return max(denials, key=lambda citation: (_is_red(citation), citation.at, citation.story), default=None)
+
+
+def _is_red(citation: Citation) -> bool:
+    label = show_label(citation)
+    return label is not None and label.is_red
 
 
 def denial_of(shown: Story, stories: Iterable[Story]) -> Citation | None:

@@ -4,11 +4,14 @@ import re
 from typing import Protocol
 
 from aggregator.clusters.words import stems
+from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Evidence, Mention, TaggedPerson
 
 MIN_SHARED_WORDS = 2  # apart from the names of people
 MAX_SHORT_HEADLINE_WORDS = 4  # a headline with no more words than this, apart from names, need share only one
 _CONTESTED_LABELS = ("allegation", "unnamed_source", "reportedly")
+# Two stories about "legal matters" are too often about different claims.
+_SPECIFIC_HAPPENINGS = frozenset(kind for kind, happening in HAPPENINGS.items() if happening.is_major) - {"law"}
 _BACKGROUND = re.compile(r"(?<=\S) (?:after|amid|- as) .*", re.IGNORECASE | re.DOTALL)
 
 
@@ -27,12 +30,15 @@ class LabelledStory(Protocol):
     def mentions(self) -> tuple[Mention, ...]: ...
     @property
     def evidence(self) -> Evidence | None: ...
+    @property
+    def happenings(self) -> tuple[str, ...]: ...
 
 
 def denies(story: LabelledStory, shown: LabelledStory) -> bool:
     """Whether a story reports a denial of what the headline of *shown*, a story of the same event, claims.
 
-    They must share words. Fewer will do for an accusation or a rumour, which is unfair to show without its denial.
+    They must share words. Fewer will do for an accusation or a rumour, which is unfair to show without its denial,
+    and if both headlines name the same major happening, such as a split.
     """
     if story.evidence is None or story.evidence.label != "denial":
         return False
@@ -44,7 +50,8 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
     names = " ".join(mention.text for mention in shown.mentions if mention.field == "title")
     claim = stems(shown.title) - stems(names)
     denied = stems(_BACKGROUND.sub("", story.title)) | stems(_BACKGROUND.sub("", story.evidence.sentence))
-    needs_one_word = is_contested or len(claim) <= MAX_SHORT_HEADLINE_WORDS
+    is_same_happening = bool(_SPECIFIC_HAPPENINGS.intersection(story.happenings, shown.happenings))
+    needs_one_word = is_contested or is_same_happening or len(claim) <= MAX_SHORT_HEADLINE_WORDS
     return len(claim & denied) >= min(len(claim), 1 if needs_one_word else MIN_SHARED_WORDS)
 
 

@@ -85,3 +85,20 @@ def test_a_wrong_header_is_reported(tmp_path: Path) -> None:
 def test_an_alias_can_add_a_condition_to_the_outlets_name(tmp_path: Path) -> None:
     (tmp_path / "quay.csv").write_text(HEADER + "quay,Quay,Quay {word}; The Quay,,magazine,GB\n", encoding="utf-8")
     assert load(tmp_path).entries["quay"].names == (Name("Quay", "word"), Name("The Quay"))
+
+
+@pytest.mark.parametrize(
+    ("host", "name"),
+    [
+        ("gizmodo.com", None),
+        ("io9.gizmodo.com", "io9"),
+        ("espn.go.com", "ESPN"),
+        ("disney.go.com", None),
+        ("www.gamesradar.com", None),
+        ("www.sfgate.com", "SFGate"),
+        ("tea.substack.com", None),
+    ],
+)
+def test_an_outlet_has_only_the_hosts_that_are_its_alone(host: str, name: str | None) -> None:
+    outlet = load().find_by_url(f"https://{host}/a")
+    assert (outlet.name if outlet else None) == name

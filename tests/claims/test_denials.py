@@ -81,3 +81,8 @@ def test_an_accusation_has_no_label_if_its_denial_cannot_be_shown(body: str) -> 
 )
 def test_a_noun_a_reviewer_or_a_song_is_not_labelled_on_the_record(title: str) -> None:
     assert get_label(title) is None
+
+
+def test_a_spokesperson_who_confirms_the_news_denies_nothing() -> None:
+    body = "An insider says that the deal runs for years. A spokesperson confirmed the deal, but would not discuss it."
+    assert get_label("Ida Umber signs new deal with Harbour Pictures", body) != "denial"

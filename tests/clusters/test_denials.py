@@ -56,3 +56,10 @@ def test_a_denial_of_another_claim_is_not_chosen_as_the_citation() -> None:
 def test_an_event_cites_no_denial_of_another_claim() -> None:
     members = map(Member.from_story, [OTHER_CLAIM, replace(DENIAL, duplicate_of="elsewhere")])
     assert describe("event", members, NOON).citation is None
+
+
+@pytest.mark.parametrize(("happening", "is_denied"), [("split", True), ("law", False), ("release", False)])
+def test_one_shared_word_is_enough_for_the_same_major_happening(happening: str, is_denied: bool) -> None:
+    claim = make_headline("Zora Quill splits from her boatman and calls off harbour wedding weeks before the day")
+    denial = make_headline("Zora Quill denies split report", "denial", minute=9)
+    assert denies(replace(denial, happenings=(happening,)), replace(claim, happenings=(happening,))) is is_denied

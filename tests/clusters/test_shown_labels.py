@@ -1,12 +1,13 @@
 """Readers see only the reliable forms of a label, and every denial."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
 from aggregator.claims.cues import read_cues
 from aggregator.claims.stage import label_claim
-from aggregator.clusters.citations import cite, group_shown_citations
+from aggregator.clusters.citations import cite, group_shown_citations, latest_denial
 from aggregator.clusters.shown_labels import show_label
 from aggregator.model import Story
 from tests.support.stories import make_story
@@ -73,3 +74,9 @@ def test_a_plain_denial_does_not_hide_a_red_one_with_the_same_words() -> None:
     hidden = make_labelled("Ida Umber Is Engaged", FILLER * 8 + SOURCE, "c")
     groups = group_shown_citations([plain, red, hidden])
     assert {group.citation.story for group in groups} == {plain.id, red.id}
+
+
+def test_a_red_denial_is_chosen_before_a_later_plain_one() -> None:
+    red = make_labelled(RUMOUR, DENIAL, "a")
+    plain = replace(make_labelled(RUMOUR, FILLER * 6 + DENIAL, "b"), published=red.time + timedelta(hours=1))
+    assert latest_denial([cite(red), cite(plain)]) == cite(red)
