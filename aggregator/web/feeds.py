@@ -14,7 +14,6 @@ from fastapi import APIRouter, Query, Request, Response
 from feedgenerator import Atom1Feed, Enclosure, Rss201rev2Feed
 from feedgenerator.django.utils.feedgenerator import SyndicationFeed
 
-from aggregator.model import EVIDENCE_HEADINGS
 from aggregator.query.nodes import Exact
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
@@ -73,10 +72,12 @@ class StoryFeed:
     def paragraphs(self, story: StorySummary) -> list[str]:
         """The text of an entry: the excerpt, then the label with its sentence and outlet."""
         paragraphs = [excerpt.text for excerpt in story.excerpts[:1]]
-        if story.label and story.sentence and not story.withdrawal:
-            outlet = self.outlets.get(story.site, story.site)
-            paragraphs.append(f"{EVIDENCE_HEADINGS[story.label]}: {in_quotation_marks(story.sentence)} ({outlet})")
-        return paragraphs
+        if not (story.shown_heading and story.sentence) or story.withdrawal:
+            return paragraphs
+        outlet = self.outlets.get(story.site, story.site)
+        if story.sentence == story.title.text:
+            return [*paragraphs, f"{story.shown_heading} in this headline by {outlet}"]
+        return [*paragraphs, f"{story.shown_heading}: {in_quotation_marks(story.sentence)} ({outlet})"]
 
 
 @router.get("/search.{form}", response_class=Response, responses=_RESPONSES, summary="The feed of a search")

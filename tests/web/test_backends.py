@@ -28,6 +28,8 @@ PATHS = (
     "/",
     "/?since=2026-11-01&missed_by=harbourpost",
     "/?since=2026-11-01&site=quaystreet",
+    "/?found_since=2026-11-19T12:30Z",
+    "/search?celebrity=odalys-merrowick",
     "/celebrities?since=2026-11-01",
     f"/clusters/{make_full_story().id}",
     "/celebrities/tavian-brightwater",

@@ -127,6 +127,16 @@ def timelines_by_language(detail: ClusterDetail, first: str | None) -> list[tupl
     return [(english_name(code) if code else "Unknown language", part) for code, part in rows.items() if part]
 
 
+def shown_evidence(detail: ClusterDetail) -> list[EvidenceGroup]:
+    """The groups of quotations, without those whose labels readers don't see."""
+    groups = []
+    for group in detail.evidence:
+        quotes = [quote for quote in (group.citation, *group.repeats) if quote.shown_heading]
+        if quotes:
+            groups.append(EvidenceGroup(quotes[0], tuple(quotes[1:])))
+    return groups
+
+
 def story_summaries(context: AppContext, detail: ClusterDetail) -> dict[str, str]:
     """The summary of each story that has one and adds something to the event, by story id."""
     ids = [entry.story for entry in detail.coverage.timeline if entry.role != "repeats" and not entry.copy_of]

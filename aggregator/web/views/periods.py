@@ -12,15 +12,19 @@ ONE_TICK = timedelta(microseconds=1)
 
 @dataclass(frozen=True, slots=True)
 class ChosenPeriod:
-    """A period with a start. last_day: None if it has no end."""
+    """A period with a start.
+
+    last_day: None if it has no end. is_by_arrival: it has the stories that were found in it, whatever their dates.
+    """
 
     start: datetime
     end: datetime | None
     first_day: date
     last_day: date | None
+    is_by_arrival: bool = False
 
     def between(self, clock: Clock) -> Between:
-        """Return a query for the stories of the period."""
+        """Return a query for the stories that were published in the period."""
         return Between(self.start, self.end, zone=clock.zone)
 
     def single_day(self, clock: Clock) -> date | None:
@@ -42,6 +46,12 @@ def choose_period(params: TimeRangeParams, clock: Clock) -> ChosenPeriod | None:
     else:
         return None
     return ChosenPeriod(start, between.end, _local_day(start, clock), last_day)
+
+
+def choose_arrival_period(found_since: str, clock: Clock) -> ChosenPeriod | None:
+    """Return the period of what was found since a time, or None if the text is empty. Raises BadInput."""
+    start = TimeRangeParams(since=found_since).between(clock).start
+    return ChosenPeriod(start, None, _local_day(start, clock), None, is_by_arrival=True) if start else None
 
 
 def _local_day(when: datetime, clock: Clock) -> date:

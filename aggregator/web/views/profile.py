@@ -1,6 +1,7 @@
 """Statistics about celebrities for the API and the pages."""
 
 from dataclasses import dataclass
+from datetime import datetime, timedelta
 
 from aggregator.model import Person
 from aggregator.people.facts import GroupMembership as GroupMembership
@@ -8,7 +9,7 @@ from aggregator.people.facts import RelatedPerson as RelatedPerson
 from aggregator.query.nodes import Between
 from aggregator.search.analytics.companions import Trend, find_companions
 from aggregator.search.analytics.terms import Term, count_background, find_typical_terms
-from aggregator.search.analytics.trending import find_trending
+from aggregator.search.analytics.trending import DEFAULT_WINDOW, find_trending
 from aggregator.service.context import AppContext
 from aggregator.web.views.person_facts import CelebrityProfile as CelebrityProfile
 from aggregator.web.views.person_facts import build_profile as build_profile
@@ -57,18 +58,25 @@ def co_mentions(context: AppContext, person: Person, between: Between, limit: in
     )
 
 
-def trending_celebrities(context: AppContext, limit: int = MAX_TRENDING) -> tuple[TrendingCelebrity, ...]:
-    """The most surprising first."""
+def trending_celebrities(
+    context: AppContext, limit: int = MAX_TRENDING, start: datetime | None = None, end: datetime | None = None
+) -> tuple[TrendingCelebrity, ...]:
+    """The most surprising first. start, end: the period; by default, the last 24 hours."""
 
     def find() -> tuple[TrendingCelebrity, ...]:
+        now = context.now().now
+        until = min(end or now, now)
+        window = until - start if start else DEFAULT_WINDOW
+        if window <= timedelta():
+            return ()
         return tuple(
             TrendingCelebrity(
                 row.id, context.person_name(row.id), row.stories, row.before, row.expected, row.lift, row.surprise
             )
-            for row in find_trending(context.index, context.now().now, MAX_TRENDING, is_listed=context.is_listed)
+            for row in find_trending(context.index, until, MAX_TRENDING, window, is_listed=context.is_listed)
         )
 
-    return context.cache.get_or_set("trending", TRENDING_TTL_S, find, allow_stale=True)[:limit]
+    return context.cache.get_or_set(("trending", start, end), TRENDING_TTL_S, find, allow_stale=True)[:limit]
 
 
 def typical_terms(context: AppContext, person: Person, limit: int) -> tuple[Term, ...]:

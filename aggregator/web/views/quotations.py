@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from aggregator.clusters.citations import cite, denial_of, latest_denial
+from aggregator.clusters.shown_labels import show_label
 from aggregator.index import Search
 from aggregator.model import EVIDENCE_HEADINGS, Citation, EvidenceLabel, Story
 from aggregator.query.nodes import Exact, all_of, any_of
@@ -36,8 +37,10 @@ CLAIM_FILTER_NAMES: Mapping[ClaimFilter, str] = {  # the filters that the pages 
 class QuotedEvidence:
     """A label with the sentence that justifies it, and the outlet that wrote the sentence.
 
-    heading: the label for readers. speaker: who is quoted or denies; null if the sentence names nobody.
+    heading: the name of the label. speaker: who is quoted or denies; null if the sentence names nobody.
     story, url, at: the id, the URL and the publication time of the story. outlet: the name of its publisher.
+    shown_heading: what our pages print above the sentence; null if the label is too unreliable to be shown.
+    is_red: that heading says that the headline is denied.
     """
 
     label: EvidenceLabel
@@ -49,16 +52,20 @@ class QuotedEvidence:
     outlet: str
     url: str
     at: datetime
+    shown_heading: str | None = None
+    is_red: bool = False
 
     def repeats(self, excerpt: str) -> bool:
-        """Whether an excerpt, which may be cut short, starts like the sentence."""
+        """Whether an excerpt, which may be cut short, starts like the sentence, and the pages show that."""
+        if self.shown_heading is None:
+            return False
         start = excerpt.removesuffix(" …")[:COMPARED_CHARS]
         return self.sentence.startswith(start) or excerpt.startswith(self.sentence)
 
 
 def quote_citation(context: AppContext, citation: Citation) -> QuotedEvidence:
     """The citation with cleaned text and the outlet's name."""
-    evidence = citation.evidence
+    evidence, shown = citation.evidence, show_label(citation)
     return QuotedEvidence(
         label=evidence.label,
         heading=evidence.heading,
@@ -69,6 +76,8 @@ def quote_citation(context: AppContext, citation: Citation) -> QuotedEvidence:
         outlet=sanitize(context.site_name(citation.site)),
         url=safe_url(citation.url),
         at=citation.at,
+        shown_heading=shown.heading if shown else None,
+        is_red=shown is not None and shown.is_red,
     )
 
 
@@ -86,6 +95,8 @@ def quote_story(context: AppContext, story: StorySummary) -> QuotedEvidence | No
         outlet=sanitize(context.site_name(story.site)),
         url=story.url,
         at=story.published or story.first_seen,
+        shown_heading=story.shown_heading,
+        is_red=story.is_red,
     )
 
 

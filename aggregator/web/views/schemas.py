@@ -92,6 +92,8 @@ class StorySummary:
     happenings: what the headline is about, such as `split`. These are topics; a split may be rumoured or denied.
     promotion: `sponsored`, `shopping`, `plug` or `horoscope` if the story is not news.
     thread: the id of the running story that its event belongs to, if any.
+    shown_heading: what our pages print above `sentence`; null if the label is too unreliable to be shown.
+    is_red: that heading says that the headline is denied.
     """
 
     id: str
@@ -123,6 +125,8 @@ class StorySummary:
     happenings: tuple[str, ...] = ()
     promotion: Promotion | None = None
     thread: str | None = None
+    shown_heading: str | None = None
+    is_red: bool = False
 
     @property
     def withdrawal(self) -> Mark | None:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from textwrap import shorten
 from types import MappingProxyType
 
+from aggregator.clusters.shown_labels import show_label
 from aggregator.digest.excerpt import MAX_SHARE, excerpt, strip_dateline
 from aggregator.index import Hit
 from aggregator.index.base import ClusterBucket
@@ -39,6 +40,7 @@ _DATELINE_TAIL = re.compile(r"^… [^.)]{0,40}\)\s*[—–-]{1,2}\s+")  # "… W
 def serialize_hit(hit: Hit, events: Mapping[str, ClusterBucket] = MappingProxyType({})) -> StorySummary:
     """events: the sizes of events by cluster id, as far as they were looked up."""
     story, evidence = hit.story, hit.story.evidence
+    shown = show_label(story)
     size = events.get(story.cluster or "")
     title = _parse_highlights(hit.title or story.title)
     return StorySummary(
@@ -70,6 +72,8 @@ def serialize_hit(hit: Hit, events: Mapping[str, ClusterBucket] = MappingProxyTy
         happenings=story.happenings,
         promotion=story.promotion,
         thread=story.thread,
+        shown_heading=shown.heading if shown else None,
+        is_red=shown is not None and shown.is_red,
     )
 
 

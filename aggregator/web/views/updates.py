@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from itertools import islice
 from textwrap import shorten
 
+from aggregator.clusters.shown_labels import PLAIN_HEADING, show_label
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.model import EVIDENCE_HEADINGS
 from aggregator.query.nodes import Between, Exact, all_of, any_of
@@ -65,12 +66,13 @@ def _update_note(context: AppContext, event: str, read_at: datetime) -> str:
     def find() -> str:
         cluster = load_cluster(context, event)
         citation = cluster.citation if cluster else None
-        if citation and citation.evidence.label == "denial" and citation.at > read_at:
+        shown = show_label(citation)
+        if citation and shown and shown.is_red and citation.at > read_at:
             return f"{context.site_name(citation.site)} reports a denial"  # the card quotes it below the note
         facts = news_since(EventLoader(context.index, context.now().zone), event, read_at)
         if not facts:
             return ""
-        if any(f"{heading}: " in facts[0] for heading in EVIDENCE_HEADINGS.values()):
+        if any(f"{heading}: " in facts[0] for heading in (*EVIDENCE_HEADINGS.values(), PLAIN_HEADING)):
             return "a new statement was reported"  # a quotation must not be cut short; the event's page has it
         return shorten(sanitize(facts[0]), MAX_NOTE_CHARS, placeholder=" …")
 

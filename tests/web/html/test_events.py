@@ -43,7 +43,7 @@ def test_a_thread_has_two_cards_at_most_and_links_to_its_other_events(index: Ind
     assert list_headlines(page) == [trial[0].title, trial[1].title]
     links = page.cssselect(".related li > a")
     assert [get_text(link) for link in links] == [*(story.title for story in trial[2:5]), "2 more events in this story"]
-    assert page.cssselect("article a[href='/threads/t1']")
+    assert links[-1].get("href") == "/threads/t1"
     assert get_page(client, f"/clusters/{trial[0].id}").cssselect("a[href='/threads/t1']")
     assert len(list_headlines(get_page(client, f"/?celebrity={ODALYS.id}"))) == 7
 

@@ -10,7 +10,7 @@ from lxml.html import HtmlElement
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
-from aggregator.model import Claim, Evidence
+from aggregator.model import Claim, Evidence, Span
 from tests.support.denied_rumour import (
     DENIAL,
     DENIAL_STORY,
@@ -128,7 +128,7 @@ def test_the_digest_may_leave_rumours_out(index: Index) -> None:
 
 def test_a_page_explains_the_labels(client: TestClient) -> None:
     labels = [get_text(label) for label in get_page(client, "/words").cssselect("main li b")]
-    assert labels == ["Unnamed source", "Reportedly", "Denial reported", "On the record", "Allegation"]
+    assert labels == ["Unnamed source", "Reportedly", "Denial reported", "Also reported", "On the record", "Allegation"]
 
 
 def test_a_quotation_leaves_out_the_dateline(index: Index) -> None:
@@ -162,3 +162,27 @@ def test_an_embedded_post_is_shown_only_where_a_search_matches_it(index: Index) 
     client = make_client(make_app(index))
     assert "Marzipan for everybody" in get_text(get_page(client, "/search?q=marzipan"))
     assert "Marzipan" not in get_text(get_page(client, f"/stories/{with_post.id}"))
+
+
+def store_label(index: Index, claim: Claim, evidence: Evidence) -> TestClient:
+    add_event(index, make_evidence_story("quay", 0, claim, evidence))
+    return make_client(make_app(index))
+
+
+def test_an_unreliable_label_is_on_no_page_but_programs_and_filters_keep_it(index: Index) -> None:
+    client = store_label(index, Claim("confirmed", "own_word"), Evidence("on_record", "Her aunt said that it rains."))
+    (story,) = get_json(client, "/search", claim="on-record")["stories"]
+    assert (story["label"], story["shown_heading"]) == ("on_record", None)
+    for path in ("/", "/?claim=on-record", "/search", f"/stories/{story['id']}", f"/clusters/{story['cluster']}"):
+        page = get_page(client, path)
+        assert (len(page.cssselect("article")), list_quotations(page)) == (1, []), path
+    assert "On the record" not in client.get("/feeds/search.atom").text
+
+
+def test_a_denial_far_down_is_quoted_under_a_plain_heading(index: Index) -> None:
+    client = store_label(index, Claim("denied", "none", denial=Span(900, 950)), Evidence("denial", DENIAL))
+    (story,) = get_json(client, "/search")["stories"]
+    for path in ("/", "/search", f"/stories/{story['id']}", f"/clusters/{story['cluster']}"):
+        page = get_page(client, path)
+        assert list_quotations(page) == [("Also reported", QUOTED_DENIAL[1], "quay")], path
+        assert not page.cssselect(".denial"), path

@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
+import pytest
 from starlette.testclient import TestClient
 
 from aggregator.config import Config
@@ -30,9 +31,10 @@ def make_client_with(index: Index, *stories: Story) -> TestClient:
         make_entry("Una Brack", occupations=("politician",)),
     )
     family = Group.of("quill-family", "The House of Quill", (Alias("The Quills"),), "family", (MARA.id, PIP.id))
+    cast = Group.of("high-tide", "High Tide", (), "cast", (MARA.id, IVO.id))
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
     return make_client(
-        make_app_from_context(AppContext(config, index, Gazetteer.of(people, groups=[family]), lambda: NOW))
+        make_app_from_context(AppContext(config, index, Gazetteer.of(people, groups=[family, cast]), lambda: NOW))
     )
 
 
@@ -122,3 +124,21 @@ def test_the_most_covered_people_are_in_the_order_of_their_numbers_with_politici
         "Politicians",
         "Una Brack 5 stories",
     ]
+
+
+@pytest.mark.parametrize(
+    ("name", "group"),
+    [("quills", "quill-family"), ("the Quill family", "quill-family"), ("cast of High Tide", "high-tide")],
+)
+def test_a_search_and_find_lead_to_a_group_by_its_everyday_names(index: Index, name: str, group: str) -> None:
+    client = make_client_with(index)
+    assert client.get("/celebrities", params={"name": name}).headers["location"] == f"/celebrities/{group}"
+    links = get_page(client, f"/search?q={name}").cssselect(".matched-people a")
+    assert links[0].get("href") == f"/celebrities/{group}"
+
+
+@pytest.mark.parametrize("subject", ["quill-family", MARA.id])
+def test_alert_me_offers_the_feed_to_a_reader_who_is_not_signed_in(index: Index, subject: str) -> None:
+    client = make_client_with(index, *make_event("boat", "Mara Quill buys a boat in the harbour"))
+    feed, _ = get_page(client, f"/celebrities/{subject}").xpath("//details[summary='Alert me']//a/@href")
+    assert "Mara Quill buys a boat in the harbour" in client.get(feed).text

@@ -101,10 +101,10 @@ def test_the_front_page_ranks_the_events_of_the_last_24_hours(client: TestClient
     assert list_headlines(page) == ["Odalys Merrowick opens a bakery", HOSTILE]
     assert [link.get("href").split("/")[1] for link in page.cssselect("article .ours")] == ["clusters", "stories"]
     first, second = (get_text(element) for element in page.cssselect("article .byline"))
-    assert first.startswith("quaystreet, first reported by Harbour <Post> Also: harbourpost 8 hours ago Full coverage")
-    assert second == f"quaystreet 8 hours ago Details: {HOSTILE}"
+    assert first.startswith("quaystreet, 10 hours ago Also: harbourpost Details")
+    assert second == f"quaystreet, 8 hours ago Details: {HOSTILE}"
     time_element = page.cssselect("article time")[0]
-    assert time_element.get("title") == "Friday, 20 November 2026, 12:00 UTC"
+    assert time_element.get("title") == "Friday, 20 November 2026, 10:00 UTC"
 
 
 def test_the_front_page_shows_the_last_day_with_stories_if_today_has_none(index: Index) -> None:
@@ -216,7 +216,7 @@ def test_pages_work_with_an_empty_index(index: Index) -> None:
 
 
 def test_a_story_page_shows_people_credits_duplicates_and_revisions(client: TestClient) -> None:
-    (link,) = get_page(client, "/search?q=bakery").cssselect("article.event .ours")
+    (link,) = get_page(client, "/search?q=bakery&stories=true").cssselect("article.event .ours")
     page = get_page(client, link.get("href"))
     main_text = get_text(page.cssselect("main")[0])
     for phrase in ("Credits Harbour <Post>", "main subject", "harbourpost"):
@@ -254,7 +254,7 @@ def test_a_digest_shows_each_event_once_with_its_outlet_count(index: Index) -> N
     page = get_page(make_client(make_app(index)), "/digests/2026-11-20")
     (event,) = page.cssselect("article")
     assert get_text(event.cssselect("h2")[0]) == "Odalys Merrowick opens a bakery"
-    assert get_text(event.cssselect(".byline")[0]) == "quaystreet +1 outlet"
+    assert get_text(event.cssselect(".byline")[0]).startswith("quaystreet 1 other outlet covers this event Details")
     event_page = get_page(make_client(make_app(index)), event.cssselect(".byline a")[0].get("href"))
     assert get_text(event_page.cssselect("h1")[0])
 

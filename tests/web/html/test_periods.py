@@ -39,7 +39,13 @@ def make_report(site: str, event: str, title: str, hours_before_noon: float, **f
     """Today is Friday, 20 November. An event has the id of its story by the site "quay", if there is one."""
     id = event if site == "quay" else f"{event}-{site}"
     published = NOON - timedelta(hours=hours_before_noon)
-    defaults = {"url": f"https://{site}.example/{id}", "people": (ODALYS,), "language": "en", "first_seen": published}
+    defaults = {
+        "url": f"https://{site}.example/{id}",
+        "people": (ODALYS,),
+        "language": "en",
+        "first_seen": published,
+        "fetched": published,
+    }
     return make_story(id, title, site=site, cluster=event, published=published, **(defaults | fields))
 
 
@@ -225,3 +231,21 @@ def test_the_starred_events_are_not_said_to_be_missed(week: TestClient) -> None:
 def test_a_day_of_another_year_has_its_year(week: TestClient) -> None:
     page = get_page(week, "/?since=2025-03-03&until=2025-03-03")
     assert get_text(page.cssselect("h1")[0]) == "Monday, 3 March 2025"
+
+
+@pytest.mark.parametrize(
+    ("path", "is_listed"),
+    [
+        ("/", False),
+        ("/?since=monday", True),
+        ("/?day=2026-11-18", True),
+        ("/?day=2026-11-17", False),
+        ("/?day=2026-11-28", False),
+        ("/celebrities", True),
+        ("/celebrities?since=24+hours+ago", False),
+    ],
+)
+def test_who_is_in_the_news_more_than_usual_follows_the_period(index: Index, path: str, is_listed: bool) -> None:
+    usual = [make_report("quay", f"calm{n}", "The harbour is calm", 24 * n + 1, people=()) for n in range(30)]
+    client = load(index, *usual, *(make_report(f"site{n}", "bakery", BAKERY, 48) for n in range(6)))
+    assert bool(get_page(client, path).cssselect("#trending")) == is_listed

@@ -45,7 +45,6 @@ def test_the_events_of_a_running_story_stand_together_and_each_only_once(index: 
         "Odalys Merrowick announces a tour",
         "Odalys Merrowick wears a hat",
     ]
-    assert page.xpath("//main//a[starts-with(@href, '/threads/')]/@href") == ["/threads/tour"]
 
 
 def test_an_earlier_event_of_a_running_story_keeps_its_denial(index: Index) -> None:

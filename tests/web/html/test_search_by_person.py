@@ -78,5 +78,5 @@ def test_a_reader_is_not_offered_to_add_a_person(client: TestClient) -> None:
 def test_a_card_leads_to_an_outlets_further_stories(client: TestClient, index: Index, path: str, site: str) -> None:
     others = [make_outlet_story(site, slug=verb, title=f"Odalys Merrowick {verb}") for verb in ("sings", "sails")]
     add_event(index, OWN_STORY, *others)
-    (link,) = get_page(client, path).xpath("//a[text()='+2 stories' or text()='Full coverage']/@href")
+    (link,) = get_page(client, path).xpath("//a[text()='Details'][starts-with(@href, '/clusters/')]/@href")
     assert len(get_page(client, link).cssselect(".timeline > li")) == 3

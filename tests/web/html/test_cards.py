@@ -1,0 +1,100 @@
+"""A card says only what holds for its headline, and has few controls."""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from starlette.testclient import TestClient
+
+from aggregator.index import Index
+from aggregator.model import Story
+from tests.support.newsroom import NOON, ODALYS
+from tests.support.stories import make_story
+from tests.support.web import get_page, get_text, make_app, make_client
+
+LISTS = ("/", "/?since=monday", "/search?q=harbour", f"/celebrities/{ODALYS.id}")
+
+
+def make_report(site: str, title: str, hours: float, **fields: Any) -> Story:
+    """hours: after noon. It is now 20:00."""
+    at = NOON + timedelta(hours=hours)
+    defaults = {"url": f"https://{site}.example/a", "people": (ODALYS,), "cluster": "quay", "thread": "bread"}
+    return make_story(site, title, site=site, published=at, first_seen=at, **(defaults | fields))
+
+
+NEWS = make_report("quay", "Odalys Merrowick opens a bakery in the harbour", 0)
+DETAIL = make_report("port", "Who bakes when Odalys Merrowick opens a bakery?", 7)
+
+
+def load(index: Index, *stories: Story) -> TestClient:
+    index.load(stories)
+    index.refresh()
+    return make_client(make_app(index))
+
+
+@pytest.mark.parametrize("path", LISTS)
+def test_each_time_is_that_of_the_article_beside_it(index: Index, path: str) -> None:
+    (card,) = get_page(load(index, NEWS, DETAIL), path).cssselect("article")
+    assert card.cssselect("h2 a, h3 a")[0].get("href") == NEWS.url
+    assert get_text(card.cssselect(".byline")[0]).startswith("quay, 8 hours ago Latest: port, 1 hour ago")
+    assert card.xpath(".//a[text()='port']/@href") == [DETAIL.url]
+
+
+def test_a_line_has_the_time_of_its_headline_too(index: Index) -> None:
+    client = load(index, NEWS, DETAIL)
+    client.post("/reader", data={"follows": f"+{ODALYS.id}"})
+    (line,) = get_page(client, "/").cssselect(".yours .count")
+    assert get_text(line).startswith("quay, 8 hours ago · Latest: port, 1 hour ago · Details")
+
+
+def test_a_hidden_outlet_lends_the_card_neither_its_time_nor_a_later_story(index: Index) -> None:
+    client = load(index, NEWS, DETAIL)
+    client.post("/reader", data={"hidden": "+port"})
+    assert get_text(get_page(client, "/").cssselect(".byline")[0]).startswith("quay, 8 hours ago Details")
+
+
+def test_a_copy_is_no_later_story(index: Index) -> None:
+    copy = make_report("port", NEWS.title, 7, duplicate_of=NEWS.id, duplicate_kind="copy")
+    byline = get_page(load(index, NEWS, copy), "/").cssselect(".byline")[0]
+    assert get_text(byline).startswith("quay, 8 hours ago Also: port Details")
+
+
+@pytest.mark.parametrize("path", [*LISTS, "/digests/2026-11-20"])
+def test_a_card_has_one_link_to_our_own_page(index: Index, path: str) -> None:
+    (card,) = get_page(load(index, NEWS, DETAIL), path).cssselect("article")
+    links = card.cssselect("a[href^='/clusters/'], a[href^='/stories/'], a[href^='/threads/']")
+    assert [(link.text, link.get("href")) for link in links] == [("Details", "/clusters/quay")]
+
+
+def test_the_page_of_a_story_has_what_its_card_leaves_out(index: Index) -> None:
+    page = get_page(load(index, NEWS), "/stories/quay")
+    assert page.xpath("//a[text()='Related stories']/@href") == ["/threads/bread"]
+    assert page.xpath("//a[text()='Subscribe to the feed']/@href") == ["/feeds/search.atom?q=cluster%3Aquay"]
+
+
+def test_a_search_does_not_say_that_the_other_outlets_match(index: Index) -> None:
+    byline = get_page(load(index, NEWS, DETAIL), '/search?q="in+the+harbour"').cssselect(".byline")[0]
+    assert "1 other outlet covers this event" in get_text(byline)
+
+
+def test_only_its_own_page_says_that_a_story_has_no_text_and_it_blames_nobody(index: Index) -> None:
+    client = load(index, make_report("quay", NEWS.title, 0, kind="headline"))
+    assert not get_page(client, "/").cssselect(".marks")
+    text = get_text(get_page(client, "/stories/quay"))
+    assert "We could not get this story’s text from its page." in text
+    assert "block" not in text
+
+
+def test_a_reader_is_not_offered_to_clip_but_can_remove_an_earlier_clip(index: Index) -> None:
+    client = load(index, NEWS)
+    assert not get_page(client, "/").cssselect("button[name=clips]")
+    client.post("/reader", data={"clips": "+quay"})
+    (button,) = get_page(client, "/?show=clips").cssselect("button[name=clips]")
+    assert get_text(button) == "Remove from clips"
+
+
+@pytest.mark.parametrize(("hours", "day"), [((0, -24, -48), "19"), ((0, -72), "17"), ((0,), "20"), ((), "20")])
+def test_digest_opens_the_last_day_with_news_that_is_over(index: Index, hours: tuple[int, ...], day: str) -> None:
+    client = load(index, *(make_report(f"site{-hour}", NEWS.title, hour) for hour in hours))
+    (link,) = get_page(client, "/").xpath("//nav/a[text()='Digest']/@href")
+    assert client.get(link).headers["location"] == f"/digests/2026-11-{day}"
