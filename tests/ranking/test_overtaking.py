@@ -1,0 +1,75 @@
+"""A headline is out of date only if the news has changed."""
+
+from dataclasses import replace
+
+import pytest
+
+from aggregator.model import Story
+from aggregator.ranking.overtaking import find_overtaking
+from tests.support.digests import with_evidence
+from tests.support.durations import HOUR
+from tests.support.newsroom import NOON, ODALYS
+from tests.support.overnight import NIGHT, make_report
+
+MIDNIGHT = NOON + 12 * HOUR
+
+
+def make_story(words: str, site: str = "quay", at=NOON) -> Story:
+    story = make_report(site, f"{ODALYS.name} {words}", at)
+    return with_evidence(story, "denial", story.title) if "denies" in words else story
+
+
+def is_overtaken(shown: Story, later_words: str, *earlier: Story) -> bool:
+    later = make_story(later_words, "port", NIGHT)
+    return find_overtaking(shown, [*earlier, shown, later], MIDNIGHT) == later
+
+
+@pytest.mark.parametrize(
+    ("shown", "later"),
+    [
+        ("announces a winter tour", "postpones winter tour"),
+        ("is engaged to a brewer", "and her brewer call off wedding"),
+        ("files for divorce", "withdraws divorce petition hours after filing"),
+        ("sued by a roofer over slates", "settles with roofer"),
+        ("sues a roofer", "drops lawsuit against roofer"),
+        ("is missing at sea", "found safe on an island"),
+        ("dies at 70", "is not dead, says her sister"),
+        ("denies buying a ferry", "admits buying a ferry"),
+        ("is in hospital after a fall", "dies at 70"),
+        ("is pregnant", "gives birth to a girl"),
+        ("seen leaving a harbour brawl", "arrested over harbour brawl"),
+    ],
+)
+def test_news_that_has_changed_overtakes_a_headline(shown: str, later: str) -> None:
+    assert is_overtaken(make_story(shown), later)
+
+
+@pytest.mark.parametrize(
+    ("shown", "later"),
+    [
+        ("and her husband split and call off party", "splits from her husband and calls off party"),
+        ("is calling off her winter tour", "cancels winter tour"),
+        ("hosts the awards show", "pulled off the awards show in style"),
+        ("has knee surgery and leaves the winter tour", "cancels winter tour for knee surgery"),
+        ("celebrates her birthday", "birthday harbour boat parade is cancelled"),
+        ("announces a winter tour", "thanks the crew after cancelling winter tour"),
+        ("sued by a roofer over slates", "refuses to settle with roofer"),
+        ("sued by a roofer over slates", "wants lawsuit dismissed"),
+        ("and her husband finalize divorce", "reaches divorce settlement"),
+        ("doubts that the baker is guilty", "says the baker is not guilty"),
+        ("accused of sinking a ferry", "sued for sinking a ferry"),
+        ("arrested at the harbour", "charged with theft at the harbour"),
+        ("marries a brewer", "is engaged to a brewer"),
+        ("is seen with a ring", "sparks engagement rumours"),
+    ],
+)
+def test_other_words_and_side_matters_overtake_nothing(shown: str, later: str) -> None:
+    assert not is_overtaken(make_story(shown), later)
+
+
+@pytest.mark.parametrize(("shown", "news"), [("was loved by all", "dies at 70"), ("on her tour", "cancels her tour")])
+def test_news_that_was_known_when_the_headline_was_written_overtakes_nothing(shown: str, news: str) -> None:
+    story = make_story(shown)
+    assert is_overtaken(story, news)
+    assert not is_overtaken(story, news, make_story(news, "dock", NOON - HOUR))
+    assert not is_overtaken(replace(story, body=f"{ODALYS.name} {news}."), news)
