@@ -48,7 +48,7 @@ def find_trends(index: Index, day: DayStories, is_listed: Callable[[str], bool] 
     boundaries.append(day.end)
     trends = []
     for person in find_trending(index, day.end, MAX_TRENDS, day.end - day.start, is_listed=is_listed):
-        counts = index.timeline(Exact("celebrity", person.id), boundaries)
+        counts = index.timeline(Exact("about", person.id), boundaries)
         trends.append(Trend(person.id, names.get(person.id, person.id), person.stories, person.expected, counts))
     return tuple(trends)
 
