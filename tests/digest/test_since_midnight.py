@@ -60,6 +60,30 @@ def test_an_older_event_with_new_major_news_is_listed(index: Index) -> None:
     assert list_titles(compose_digest(index)) == [ARREST]
 
 
+@pytest.mark.parametrize(("outlets_before", "is_listed"), [(1, True), (4, False)])
+def test_an_event_that_no_digest_showed_is_listed_if_it_broke_mainly_overnight(
+    index: Index, outlets_before: int, is_listed: bool
+) -> None:
+    before = [make_report(f"early{number}", CLAIM, NOON - DAY) for number in range(outlets_before)]
+    store_as_event(index, *before, *(make_report(f"late{number}", CLAIM, NIGHT) for number in range(4)))
+    assert list_titles(compose_digest(index)) == [CLAIM] * is_listed
+
+
+@pytest.mark.parametrize(
+    ("outlets", "has_other_subject", "is_listed"), [(1, False, False), (1, True, True), (3, False, True)]
+)
+def test_a_second_lawsuit_is_listed_if_it_has_another_subject_or_many_outlets(
+    index: Index, outlets: int, has_other_subject: bool, is_listed: bool
+) -> None:
+    store_as_event(index, make_report("quay", "Tavian Brightwater sued by a roofer"))
+    title = "Tavian Brightwater sued for fraud by investors"
+    reports = [make_report(f"site{number}", title, NIGHT) for number in range(outlets)]
+    if has_other_subject:
+        reports = [replace(story, people=(*story.people, ODALYS)) for story in reports]
+    store_as_event(index, *reports)
+    assert list_titles(compose_digest(index)) == [title] * is_listed
+
+
 def test_a_story_with_only_a_date_counts_from_local_midnight(index: Index) -> None:
     clock = replace(UTC_CLOCK, zone=ZoneInfo("America/New_York"))
     arrest = make_report("port", ARREST, clock.now, published=NOON + 12 * HOUR, published_precision="day")
