@@ -10,7 +10,6 @@ from aggregator.digest import DigestStore, Edition, StoredDigest
 from aggregator.digest.composing import compose_day
 from aggregator.digest.corrections import correct_edition
 from aggregator.digest.editing import apply_stored_edits, find_edits, trim_since_midnight
-from aggregator.digest.files import rewrite_files
 from aggregator.digest.selection import EVERYTHING, Backlog, DayStories
 from aggregator.digest.since_midnight import find_since_midnight
 from aggregator.digest.updates import update_edition
@@ -66,14 +65,12 @@ class DigestComposer:
         return replace(digest, edition=edition)
 
     def update_stored(self, digest: StoredDigest, *, save: bool) -> StoredDigest:
-        """Return a stored digest with the current updates of its items. save: put them into its files too."""
+        """Return a stored digest with the current updates of its items. save: store them too."""
         edition = update_edition(self.index, digest.edition, self.clock.now)
         updated = replace(digest, edition=edition)
         if save and updated != digest:
             with suppress(BadInput):  # a folder that can't be written must not stop the digest from being sent
                 self.store.save(updated)
-                corrected = self.correct(updated)
-                rewrite_files(corrected.edition, self.store.folder, self.config)
         return updated
 
     def export(self, first_day: date, day: date, *, save: bool) -> Edition:
@@ -82,7 +79,6 @@ class DigestComposer:
         edition = self.add_edits_and_updates(digest).edition
         if save:
             self.store.save_export(edition)
-            rewrite_files(edition, self.store.folder, self.config)
         return edition
 
     def combine(self, digests: Sequence[StoredDigest]) -> Edition:
