@@ -15,7 +15,7 @@ from aggregator.pipeline.reprocess.replay import replay
 from aggregator.text.urls import canonical
 from tests.support import inline_crawl
 from tests.support.backends import temporary_server_index
-from tests.support.changing_outlet import ChangingOutlet
+from tests.support.changing_outlet import HOME, ChangingOutlet
 from tests.support.history import open_history
 
 NAMES = ("Odessa Quill", "Barnaby Thorne", "Ines Calloway")
@@ -150,3 +150,19 @@ def test_a_story_that_later_redirects_to_a_taken_down_one_stays(history):
     history.outlet.delete(other, target)
     crawl(history)
     assert stored_posts(history) == {other}
+
+
+@pytest.mark.parametrize("steps", ["", "new", "move"])
+def test_a_takedown_by_a_new_url_removes_the_story_when_a_crawl_sees_the_move(history, steps):
+    *others, moved = play(history, steps)
+    history.check()
+    history.outlet.move(moved, f"{HOME}/people/at-home/")
+    assert take_down_url(history, moved.urls[-1]).stories == 0
+    history.wait(24 * 60)
+    crawl(history)
+    assert stored_posts(history) == set(others)
+    assert not any(alert.title.startswith(moved.news) for alert in history.alerts())
+
+    replay(history.config, runs.list_files(history.config.archive_dir, runs.DONE))
+    assert stored_posts(history) == set(others)
+    assert take_down_url(history, moved.urls[-1]).pages == 0
