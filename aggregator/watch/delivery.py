@@ -5,17 +5,18 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
-from aggregator.channels import Message, Sender, parse_channel
-from aggregator.channels.message import MailUnavailable, NotDelivered, Unsubscribed
+from aggregator.channels import Message, Sender, parse_channel, retries
+from aggregator.channels.message import NotDelivered
+from aggregator.channels.retries import RetryPolicy
 from aggregator.watch.bulletin import Bulletin, Delivery
 from aggregator.watch.state import BulletinSlot, ChannelFailure, ClaimedWatch
 from aggregator.watch.watch import MAX_CLOCK_SKEW, Watch
 
 log = logging.getLogger(__name__)
-MAX_BACKOFF = timedelta(hours=1)  # it starts at a minute and doubles
-# A channel is suspended only when both limits are reached, because a server may be down for a weekend.
-SUSPEND_AFTER_FAILURES = 8
-SUSPEND_AFTER = timedelta(days=3)
+MAX_BACKOFF = timedelta(hours=1)
+RETRIES = RetryPolicy(timedelta(minutes=1), MAX_BACKOFF)
+SUSPEND_AFTER_FAILURES = retries.SUSPEND_AFTER_FAILURES  # earlier releases offered these two names here
+SUSPEND_AFTER = retries.SUSPEND_AFTER
 MAX_ERROR_CHARS = 300
 
 
@@ -72,15 +73,12 @@ class BulletinSender:
         previous = claimed.state.failure_of(channel)
         count = previous.failures + 1 if previous else 1
         since = previous.since if previous else self.now
-        backoff = min(timedelta(minutes=2 ** min(count - 1, 10)), MAX_BACKOFF)
-        retry = self.now + max(backoff, timedelta(seconds=error.after_s))
-        keeps_failing = count >= SUSPEND_AFTER_FAILURES and self.now - since >= SUSPEND_AFTER
-        suspend = isinstance(error, Unsubscribed) or (keeps_failing and not isinstance(error, MailUnavailable))
-        suspended_at = self.now if suspend else None
-        failure = ChannelFailure(channel, count, since, retry, str(error)[:MAX_ERROR_CHARS], suspended_at)
+        decision = RETRIES.decide(error, count, self.now, since)
+        suspended_at = self.now if decision.should_stop else None
+        failure = ChannelFailure(channel, count, since, decision.retry, str(error)[:MAX_ERROR_CHARS], suspended_at)
         claimed.update_state(lambda state: state.with_failure(channel, failure))
         name = parse_channel(channel).display_name
-        if suspend:
+        if decision.should_stop:
             log.error("channel suspended watch=%s failures=%d %s: %s", self.watch.name, count, name, error)
         else:
             log.warning("not delivered watch=%s failures=%d %s: %s", self.watch.name, count, name, error)

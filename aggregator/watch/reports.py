@@ -22,6 +22,7 @@ from aggregator.watch.digest_log import DigestLog
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.store import signing_keys
+from aggregator.watch.suspension import find_suspended, suspend_channel
 from aggregator.watch.watch import MORNING, Watch
 
 WEEK = timedelta(days=7)
@@ -117,7 +118,10 @@ def send_due_report(
     if watch.since >= datetime.combine(monday, MORNING, watch.zone):
         return
     message = None
+    suspended = find_suspended(index, watch)
     for channel in watch.parsed_channels:
+        if channel.text in suspended:
+            continue
         deliveries = delivery_log(index, watch, channel.text)
         if channel.kind == "feed" or not deliveries.should_send(monday, now, resend=False, ignore_backoff=False):
             continue
@@ -129,7 +133,8 @@ def send_due_report(
         try:
             sender.send(replace(message, id=message_id), channel, key_for(channel.text), now)
         except NotDelivered as error:
-            deliveries.record_end(monday, "failed", now)
+            if deliveries.record_failure(monday, error, now).should_stop:
+                suspend_channel(index, watch, channel, error, now)
             yield f"{watch.name}: the report was not sent to {channel.display_name}: {error}"
         else:
             deliveries.record_end(monday, "delivered", now)

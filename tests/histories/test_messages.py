@@ -14,6 +14,7 @@ pytestmark = [pytest.mark.usefixtures("small_gazetteer", "long_digests"), pytest
 KNOWN_HISTORIES = {
     "rebuilt": "publish morning publish:1 rebuild",
     "resent to another channel": "publish morning publish:1 resend_to_boss",
+    "sent again after a proof": "publish missed_morning proof publish:1 rebuild_and_send publish",
     "resent after a missed day": "publish morning publish missed_morning publish missed_morning resend",
     "empty day": "rumour morning publish:1 preview send_to_boss",
     "empty day previewed too late": "morning publish morning publish:2 preview:2",

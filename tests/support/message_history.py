@@ -79,12 +79,21 @@ class MessageHistory:
         list(self._next_service().send(self._day(ago), None, [boss], again=again))
         self._may_repeat = True
 
+    def proof(self) -> None:
+        """An editor sends yesterday's digest to an address that gets no other."""
+        address = parse_channel(f"file:{self._history.folder / 'proof'}")
+        list(self._next_service().send(self._day(1), None, [address]))
+
+    def rebuild_and_send(self, ago: int = 1) -> None:
+        """`digest send --again`. If the channels have not had that day, they must get nothing twice."""
+        channels = [parse_channel(channel) for channel in self._channels]
+        list(self._next_service().send(self._day(ago), None, channels, again=True))
+
     def resend_to_boss(self, ago: int = 1) -> None:
         self.send_to_boss(ago, again=True)
 
     def resend(self, ago: int = 1) -> None:
-        channels = [parse_channel(channel) for channel in self._channels]
-        list(self._next_service().send(self._day(ago), None, channels, again=True))
+        self.rebuild_and_send(ago)
         self._may_repeat = True
 
     def back_up(self) -> None:
