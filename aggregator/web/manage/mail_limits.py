@@ -20,14 +20,17 @@ MessageKind = Literal["test messages", "confirmation mails"]
 
 
 def count_messages(context: AppContext, key: ApiKey, kind: MessageKind, count: int) -> None:
-    """Call this before sending. Raises BadInput, and counts nothing, if they would exceed today's limit."""
+    """Count messages before they are sent. A negative count takes back those that could not be sent.
+
+    Raises BadInput, and counts nothing, if they would exceed today's limit.
+    """
     today = context.now().day("today").isoformat()
 
     def add(entry: StoreEntry | None) -> dict[str, Any]:
         used = entry.value["count"] if entry and entry.value["day"] == today else 0
         if used + count > DAILY_LIMIT:
             raise BadInput(f"a key can send {DAILY_LIMIT} {kind} a day, and yours has sent {used}; try again tomorrow")
-        return {"day": today, "count": used + count}
+        return {"day": today, "count": max(used + count, 0)}
 
     update_entry(context.index, KIND, f"{key.name} {kind}", add)
 
@@ -86,6 +89,8 @@ def _ask(context: AppContext, key: ApiKey, channel: Channel, *, again: bool = Fa
         count_messages(context, key, "confirmation mails", 1)
         ask_for_consent(context.index, context.config, channel, key.name, context.now().now)
     except (BadInput, NotDelivered) as error:
+        if isinstance(error, NotDelivered):
+            count_messages(context, key, "confirmation mails", -1)
         raise BadInput(f"the confirmation mail was not sent to {channel.label}: {error}") from None
 
 

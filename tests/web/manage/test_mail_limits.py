@@ -104,6 +104,16 @@ def test_each_key_has_a_daily_limit_of_confirmation_mails(
     assert mailbox.recipients == [[EXTERNAL_ADDRESS]]
 
 
+def test_a_confirmation_mail_that_the_server_refuses_is_not_counted(
+    user: FormUser, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(mail_limits, "DAILY_LIMIT", 1)
+    mailbox.recipient_errors[EXTERNAL_ADDRESS] = "550 no such user"
+    user.sign_in()
+    save_watch(user, f"{EXTERNAL_ADDRESS}, di@elsewhere.example")
+    assert mailbox.recipients == [["di@elsewhere.example"]]
+
+
 def test_an_unsubscribe_outlives_the_watch_until_the_recipient_confirms_again(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     page = user.press(save_watch(user, "bo@example.org"), "Send a test")
