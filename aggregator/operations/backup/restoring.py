@@ -17,7 +17,13 @@ from aggregator.digest.storage import FOLDER
 from aggregator.errors import BadInput
 from aggregator.index import open_configured_index
 from aggregator.index.open import without_credentials
-from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, PARTIAL_SUFFIX, PROCESS_KINDS, list_backups
+from aggregator.operations.backup.creating import (
+    DATABASE_PATH,
+    KEY_VALUES_PATH,
+    PARTIAL_SUFFIX,
+    PROCESS_KINDS,
+    list_backups,
+)
 from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
 from aggregator.people.gazetteer.changes.location import fallback_directory
 

@@ -49,7 +49,10 @@ def test_one_story_per_event_is_shown_with_a_count_of_other_outlets(run: CliRunn
     assign_clusters(data_dir / "index", {follow_up.id: first.id})
     output = run("search", "bakery").stdout
     assert parse_slugs(output) == ["bakery"]
-    assert f"\n    and 1 more outlet on the same event: aggregator search cluster:{first.id}\n    +2 stories in all\n" in output
+    assert (
+        f"\n    and 1 more outlet on the same event: aggregator search cluster:{first.id}\n    +2 stories in all\n"
+        in output
+    )
     assert output.endswith("\n2 stories, showing one per event\n")
     (hit,) = run("search", "bakery", "--format", "json").json["stories"]
     assert hit["event"] == {"stories": 3, "sites": 2}
