@@ -46,6 +46,7 @@ nav:
   - Getting started:
       - Overview: index.md
       - tutorial.md
+      - troubleshooting.md
       - glossary.md
   - For editors:
       - Reading the news:
