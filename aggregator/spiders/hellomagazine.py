@@ -8,5 +8,7 @@ class HelloMagazine(NewsSpider):
 
     name = "hellomagazine"
     feeds = ("https://www.hellomagazine.com/feeds/rss/any/any/any/50.xml",)
-    sections = ("celebrities", "royalty", "film")
+    sections = ("celebrities", "royalty", "film", "us")
+    # The US edition has its own stories at /us/NUMBER/, and repeats the other sections below /us/.
+    deny = (r"^https?://[^/]+/us/(?!\d+/|(?:.+/)?(?:celebrities|royalty|film)/)",)
     country = "GB"

@@ -1,0 +1,20 @@
+"""Hello! keeps the stories of its US edition, but not the sections that it leaves out elsewhere."""
+
+import pytest
+
+from aggregator.spiders.hellomagazine import HelloMagazine
+
+
+@pytest.mark.parametrize(
+    ("path", "is_story"),
+    [
+        ("us/910002/zora-quill-weds/", True),
+        ("us/celebrities/910002/zora-quill-weds/", True),
+        ("film/910002/us/", True),
+        ("us/fashion/910002/ten-coats/", False),
+        ("fashion/910002/ten-coats/", False),
+        ("us/", False),
+    ],
+)
+def test_a_story_of_the_us_edition_is_followed(path: str, is_story: bool) -> None:
+    assert HelloMagazine().is_story(f"https://www.hellomagazine.com/{path}") == is_story
