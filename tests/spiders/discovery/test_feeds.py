@@ -297,3 +297,37 @@ def test_an_emoji_is_not_the_image_of_an_entry(markup: str, expected: str) -> No
     (link,) = parse_feed(feed.encode(), URL)
     assert link.headline
     assert link.headline.image == expected
+
+
+AVATAR = "https://0.gravatar.com/avatar/0011?s=96"
+MASTHEAD = "https://www.example.com/masthead.png"
+FILM_STILL = "https://www.example.com/avatar/avatar-premiere.jpg"
+
+
+@pytest.mark.parametrize(
+    ("markup", "expected"),
+    [
+        (f"<media:content url='{AVATAR}' medium='image'/><media:content url='{PHOTO}' medium='image'/>", PHOTO),
+        (f"<media:content url='{AVATAR}' medium='image'/><media:thumbnail url='{PHOTO}'/>", PHOTO),
+        (f"<enclosure url='/avatars/7.png'/><description><![CDATA[<img src='{PHOTO}'>]]></description>", PHOTO),
+        (f"<description><![CDATA[<img src='/n.jpg' class='avatar photo'><img src='{PHOTO}'>]]></description>", PHOTO),
+        ("<media:thumbnail url='https://www.example.com/m_logo_154x115px.png'/>", ""),
+        (f"<enclosure url='{MASTHEAD}' type='image/png'/>", ""),
+        (f"<enclosure url='{FILM_STILL}'/>", FILM_STILL),
+        ("<enclosure url='https://img.example.com/?url=loaf.jpg'/>", "https://img.example.com/?url=loaf.jpg"),
+    ],
+)
+def test_an_avatar_or_a_logo_is_not_the_image_of_an_entry(markup: str, expected: str) -> None:
+    feed = (
+        "<rss version='2.0' xmlns:media='http://search.yahoo.com/mrss/'><channel>"
+        f"<image><url>{MASTHEAD}</url></image><item><title>A loaf</title><link>/a</link>{markup}</item></channel></rss>"
+    )
+    (link,) = parse_feed(feed.encode(), URL)
+    assert link.headline
+    assert link.headline.image == expected
+
+
+def test_the_icon_of_a_json_feed_is_not_the_image_of_an_item() -> None:
+    items = [{"url": f"/{n}", "title": "A loaf", "image": image} for n, image in enumerate((MASTHEAD, PHOTO))]
+    links = parse_feed(json.dumps({"icon": MASTHEAD, "items": items}).encode(), URL)
+    assert {link.headline.image for link in links if link.headline} == {"", PHOTO}
