@@ -48,6 +48,10 @@ _GROUPED_INTEGER = re.compile(
 _SCIENTIFIC = re.compile(r"([0-9])(?:[.,]([0-9]+))?[eE]\+?([0-9]{1,2})")
 
 
+class MissingHeader(BadInput):
+    """No row of a table names any known column."""
+
+
 @dataclass(frozen=True, slots=True)
 class Row:
     """One row of a table.
@@ -93,17 +97,21 @@ def read_table(
     required: the table must have at least one of these fields, or BadInput is raised.
     warn: is called with a message for each assumption about the file.
     """
-    with readable_file(path) as path:
-        try:
-            open_table = _open_workbook if _is_workbook(path) else _open_csv
-            with open_table(path, columns, warn) as (header, rows):
-                _check_required_columns(path, header, columns, required)
-                unused = [name for n, name in enumerate(header.names) if name.strip() and n not in header.matches]
-                if unused:
-                    warn(f"columns that are not used: {', '.join(unused[:10])}")
-                yield from _build_rows(header, (row for row in rows if row[0] > header.line))
-        except OSError as error:
-            raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); check the file name") from error
+    with readable_file(path) as path, _open_table(path, columns, warn) as (header, rows):
+        _check_required_columns(path, header, columns, required)
+        unused = [name for n, name in enumerate(header.names) if name.strip() and n not in header.matches]
+        if unused:
+            warn(f"columns that are not used: {', '.join(unused[:10])}")
+        yield from _build_rows(header, (row for row in rows if row[0] > header.line))
+
+
+def read_cells(path: Path) -> Iterator[tuple[int, list[str]]]:
+    """Stream the number and the non-empty cells of each row of a table that has no header. Raises BadInput."""
+    with readable_file(path) as path, _open_table(path, {}, lambda message: None) as (_, rows):
+        for line, cells in rows:
+            if cells and cells[0].startswith(_ERROR_PREFIX):
+                raise BadInput(f"{str(path)!r}: line {line} {cells[0].removeprefix(_ERROR_PREFIX)}")
+            yield line, [text for text in map(_clean_cell, cells) if text]
 
 
 @lru_cache(maxsize=10_000)  # JSON records repeat their names in every row
@@ -133,6 +141,16 @@ def map_fields(record: Mapping[str, str], columns: Columns) -> dict[str, tuple[s
     header = _find_header([(1, list(record))], columns)
     row = next(_build_rows(header, [(1, list(record.values()))]), Row(1, {}))
     return dict(row.fields)
+
+
+@contextmanager
+def _open_table(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Header, Iterable[_NumberedRow]]]:
+    try:
+        open_format = _open_workbook if _is_workbook(path) else _open_csv
+        with open_format(path, columns, warn) as table:
+            yield table
+    except OSError as error:
+        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); check the file name") from error
 
 
 def _is_workbook(path: Path) -> bool:
@@ -229,7 +247,8 @@ def _check_required_columns(path: Path, header: _Header, columns: Columns, requi
     if not header.fields.isdisjoint(required):
         return
     present = ", ".join(repr(name.strip()[:40]) for name in header.names[:8] if name.strip()) or "nothing"
-    raise BadInput(
+    error_class = BadInput if header.fields else MissingHeader
+    raise error_class(
         f"{str(path)!r}: column {required[0]!r} is missing; line {header.line or 1} has {present}. "
         f"Write a header with {', '.join(names[0] for names in columns.values())}, of which some may be missing, "
         f"below at most {HEADER_SEARCH_ROWS} other rows"

@@ -11,15 +11,23 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
 from aggregator.people.gazetteer.imports.foreign import QUERY
-from aggregator.people.gazetteer.imports.importing import ImportReport
+from aggregator.people.gazetteer.imports.importing import ImportReport, SkipReason
 from aggregator.people.gazetteer.imports.intake import import_people
 from aggregator.text.printable import sanitize
+
+ADVICE = {
+    SkipReason.ONE_WORD: " (a single word; give an occupation such as actor or singer, or use `aggregator people add`)",
+    SkipReason.AMBIGUOUS: " (several known people have this name; give a year of birth)",
+    SkipReason.NAME_IN_USE: " (somebody or something else has this name; see `aggregator people find`)",
+}
 
 
 def import_command(
     path: Annotated[
         Path | None,
-        typer.Argument(metavar="FILE", help="A table of people (CSV, xlsx), or the result of a Wikidata query."),
+        typer.Argument(
+            metavar="FILE", help="A table of people (CSV, xlsx), a list of names, or the result of a Wikidata query."
+        ),
     ] = None,
     min_wikipedias: Annotated[
         int, typer.Option("--least", min=0, help="Only add people with an article in at least this many Wikipedias.")
@@ -37,8 +45,8 @@ def import_command(
     """Import missing people, aliases, birth years and Wikidata ids from a file.
 
     A table needs a header row with columns such as name, other names, occupation and born. Common synonyms of these
-    column names work too, and other columns are ignored. Existing data is never overwritten, so importing a file twice
-    changes nothing. The whole import can be undone in one step.
+    column names work too, and other columns are ignored. A list with one name on each line needs no header. Existing
+    data is never overwritten, so importing a file twice changes nothing. The whole import can be undone in one step.
 
     Examples:
 
@@ -83,18 +91,31 @@ def _print_report(report: ImportReport) -> None:
     print_message(f"{report.rows} rows: {people}; {report.aliases} aliases added")
     for note in report.notes:
         print_message(f"  {note}")
-    skipped = {
-        "aliases skipped: they belong to another person": report.aliases_left_out,
-        "people skipped: the name is taken, ambiguous or an ordinary word": report.names_left_out,
-        "people skipped: too few Wikipedia articles": report.little_known,
-        "people skipped: retired in this gazetteer": report.retired,
-        "rows could not be read": report.unreadable,
-    }
-    for description, count in skipped.items():
-        if count:
-            print_message(f"  {count} {description}")
+    _print_skipped(
+        report.aliases_left_out, "aliases skipped: they belong to another person", report, SkipReason.ALIAS_IN_USE
+    )
+    _print_skipped(
+        report.names_left_out, "people skipped: the name is taken, ambiguous or an ordinary word", report, *ADVICE
+    )
+    _print_skipped(report.little_known, "people skipped: too few Wikipedia articles", report, SkipReason.LITTLE_KNOWN)
+    _print_skipped(report.retired, "people skipped: retired in this gazetteer", report, SkipReason.RETIRED)
+    _print_skipped(report.unreadable, "rows could not be read", report)
     for row in report.invalid_rows:
         location = f"line {row.line}" if row.line else f"row {row.row}"
         print_message(f"  {location} {sanitize(row.reason)}")
     if report.unreadable > len(report.invalid_rows):
         print_message(f"  and {report.unreadable - len(report.invalid_rows)} more")
+
+
+def _print_skipped(count: int, description: str, report: ImportReport, *reasons: SkipReason) -> None:
+    """Print a count, and below it the names that were left out for these reasons."""
+    if not count:
+        return
+    print_message(f"  {count} {description}")
+    listed_count = 0
+    for reason in reasons:
+        if names := report.skipped_names.get(reason):
+            listed_count += len(names)
+            print_message(f"    {sanitize('; '.join(names))}{ADVICE.get(reason, '')}")
+    if 0 < listed_count < count:
+        print_message(f"    and {count - listed_count} more")

@@ -143,6 +143,7 @@ def test_people_are_imported_from_csv_and_the_import_can_be_undone(run: CliRunne
         "4 rows: 1 people added, 1 enriched, 0 unchanged; 1 aliases added",
         "1 aliases skipped",
         "1 people skipped: too few",
+        "    Bettany Bellwether",
         "line 5 has an invalid Wikidata item 'nobody'",
     ):
         assert message in result.stderr
@@ -151,6 +152,16 @@ def test_people_are_imported_from_csv_and_the_import_can_be_undone(run: CliRunne
     assert run("people", "import", str(data_dir / "rows.csv")).stdout == ""
     assert run("people", "undo").returncode == 0
     assert run("people", "find", "anneka bellwether").returncode == 1
+
+
+def test_an_import_names_the_people_that_it_skips(run: CliRunner, data_dir: Path) -> None:
+    single_names = [f"Vellamira{number}" for number in range(203)]
+    (data_dir / "stars.txt").write_text("\n".join(("Ansel Quarrington", *single_names)), encoding="utf-8")
+    message = " ".join(run("people", "import", str(data_dir / "stars.txt")).stderr.split())
+    assert "1 people added" in message
+    assert "203 people skipped" in message
+    assert f"{'; '.join(single_names[:200])} (a single word; give an occupation" in message
+    assert "and 3 more" in message
 
 
 def test_the_wikidata_query_is_printed(run: CliRunner) -> None:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from aggregator.errors import BadInput
+from aggregator.people.gazetteer.imports import plain_lists
 from aggregator.people.gazetteer.imports.columns import COLUMNS
 from aggregator.people.gazetteer.imports.occupations import normalize_occupations
 from aggregator.people.spelling.fold import key
@@ -74,7 +75,7 @@ Row = PersonRow | InvalidRow
 
 
 def read_rows(path: Path, on_warning: Callable[[str], object] = lambda message: None) -> Iterator[Row]:
-    """Stream the rows of a file of any size. Raises BadInput if it cannot be read or has no column for names.
+    """Stream the rows of a file of any size. Raises BadInput if it cannot be read or has no names.
 
     on_warning: called with a message about each assumption, such as a guessed encoding.
     """
@@ -92,8 +93,17 @@ def read_rows(path: Path, on_warning: Callable[[str], object] = lambda message: 
                         return
         except OSError as error:
             raise BadInput(f"Could not read {str(path)!r}: {error.strerror}. Check the path") from error
-        for number, row in enumerate(tables.read_table(path, COLUMNS, ("name", "last", "person"), on_warning), 1):
+        for number, row in enumerate(_read_table_or_list(path, on_warning), 1):
             yield InvalidRow(number, row.error, row.line) if row.error else _parse_person(number, row)
+
+
+def _read_table_or_list(path: Path, warn: tables.Warn) -> Iterator[TableRow]:
+    try:
+        yield from tables.read_table(path, COLUMNS, ("name", "last", "person"), warn)
+    except tables.MissingHeader:  # raised before the first row
+        if not plain_lists.is_plain_list(path):
+            raise
+        yield from plain_lists.read_names(path, warn)
 
 
 def _read_json_rows(file: TextIO, path: Path) -> Iterator[Row]:

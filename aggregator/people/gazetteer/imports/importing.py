@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from enum import Enum, auto
 
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
 from aggregator.people.gazetteer.entry import IN_STORY
@@ -13,6 +14,18 @@ from aggregator.people.spelling.fold import key
 
 BIRTH_YEAR_TOLERANCE = 1  # sources may disagree by this many years
 MAX_REPORTED_ROWS = 20
+MAX_REPORTED_NAMES = 200  # for each reason
+
+
+class SkipReason(Enum):
+    """Why a person or an alias is not imported."""
+
+    ALIAS_IN_USE = auto()
+    NAME_IN_USE = auto()
+    AMBIGUOUS = auto()
+    ONE_WORD = auto()
+    LITTLE_KNOWN = auto()
+    RETIRED = auto()
 
 
 @dataclass(slots=True)
@@ -21,6 +34,7 @@ class ImportReport:
 
     little_known: skipped for too few Wikipedia articles. unreadable: the number of invalid rows.
     invalid_rows: the first of those. notes: messages about assumptions and skipped values.
+    skipped_names: the first of the names that were left out, by reason.
     """
 
     rows: int = 0
@@ -35,6 +49,22 @@ class ImportReport:
     unreadable: int = 0
     invalid_rows: list[InvalidRow] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    skipped_names: dict[SkipReason, list[str]] = field(default_factory=dict)
+
+    def skip(self, name: str, reason: SkipReason) -> None:
+        """Count a name that is left out, and keep it for the report."""
+        match reason:
+            case SkipReason.ALIAS_IN_USE:
+                self.aliases_left_out += 1
+            case SkipReason.LITTLE_KNOWN:
+                self.little_known += 1
+            case SkipReason.RETIRED:
+                self.retired += 1
+            case _:
+                self.names_left_out += 1
+        names = self.skipped_names.setdefault(reason, [])
+        if len(names) < MAX_REPORTED_NAMES:
+            names.append(name)
 
 
 def plan_import(
@@ -64,10 +94,10 @@ def _import_row(
     if not matches:
         return _add_person(row, lookup, report, min_sitelinks)
     if len(matches) > 1:
-        report.names_left_out += 1
+        report.skip(row.name, SkipReason.AMBIGUOUS)
         return None
     if matches[0].is_retired:
-        report.retired += 1
+        report.skip(row.name, SkipReason.RETIRED)
         return None
     return _enrich_person(row, matches[0], lookup, report)
 
@@ -110,13 +140,16 @@ def _add_person(
     row: PersonRow, lookup: PeopleLookup, report: ImportReport, min_sitelinks: int
 ) -> ImportedPerson | None:
     if row.sitelinks is not None and row.sitelinks < min_sitelinks:
-        report.little_known += 1
+        report.skip(row.name, SkipReason.LITTLE_KNOWN)
         return None
     # A one-word name may be an ordinary word, so it is only added with a condition.
     is_one_word = " " not in key(row.name)
     topics = occupations.TOPICS.get(row.occupations[0], ()) if is_one_word else ()
-    if lookup.is_name_in_use(row.name) or (is_one_word and not topics):
-        report.names_left_out += 1
+    if lookup.is_name_in_use(row.name):
+        report.skip(row.name, SkipReason.NAME_IN_USE)
+        return None
+    if is_one_word and not topics:
+        report.skip(row.name, SkipReason.ONE_WORD)
         return None
     new_id = _choose_id(row, lookup)
     other_names = (alias for alias in row.aliases if key(alias) != key(row.name))
@@ -145,7 +178,7 @@ def _select_aliases(owner: str, names: Iterable[str], lookup: PeopleLookup, repo
         if lookup.has_name(owner, name) or folded in aliases:
             continue
         if lookup.is_name_in_use(name):
-            report.aliases_left_out += 1
+            report.skip(name, SkipReason.ALIAS_IN_USE)
         else:
             aliases[folded] = name if " " in folded else f"{name} {{{IN_STORY}}}"
     return tuple(aliases.values())

@@ -1,0 +1,56 @@
+"""Reads a list of names that has no header: one name on each line of a text file, or in each row of a sheet."""
+
+import re
+from collections.abc import Iterator
+from itertools import islice
+from pathlib import Path
+
+from aggregator.people.spelling.fold import key
+from aggregator.people.spelling.vocabulary import load_vocabulary
+from aggregator.text import tables
+from aggregator.text.wordlists import load_dictionary
+
+MAX_NAME_WORDS = 6
+SAMPLE_LINES = 100  # by which a file is judged
+_LIST_MARK = re.compile(r"^(?:[-*•]|\d{1,4}[.)])\s+")  # but not the number in "50 Cent"
+_NOT_IN_NAMES = re.compile(r"[:@/=<>]|^\W*\d[\W\d]*$")  # a heading, an address or a number
+_LOWERCASE_NOTE = re.compile(r", (?!the |jr|sr)[a-z0-9]")  # "Ada Lind, singer", unlike "Lind, Ada" or "Ada, the Great"
+
+
+def is_plain_list(path: Path) -> bool:
+    """Whether most lines of a file without a header are one name each, unlike those of a table or of prose."""
+    sample = [cells for _, cells in islice(_read_lines(path), SAMPLE_LINES)]
+    name_count = sum(len(cells) == 1 and _may_be_name(cells[0]) for cells in sample)
+    return name_count > len(sample) / 2
+
+
+def read_names(path: Path, warn: tables.Warn) -> Iterator[tables.Row]:
+    """Yield a row with the field "name" for each line. A heading and comments after "#" are left out."""
+    for position, (line, cells) in enumerate(_read_lines(path)):
+        name = ", ".join(cells)
+        if position == 0 and _is_heading(name):
+            warn(f"line {line} was taken as a heading: {name[:80]!r}. If it is a name, write the header name above it")
+            continue
+        if position == 0:
+            warn(f"the file has no header, so each line is taken as a name, beginning with {name[:80]!r}")
+        if _may_be_name(name):
+            yield tables.Row(line, {"name": (name,)})
+        else:
+            yield tables.Row(line, {}, f"is not just a name: {name[:80]!r}")
+
+
+def _read_lines(path: Path) -> Iterator[tuple[int, list[str]]]:
+    for line, cells in tables.read_cells(path):
+        if cells and not cells[0].startswith("#"):
+            yield line, [_LIST_MARK.sub("", cells[0]), *cells[1:]]
+
+
+def _may_be_name(text: str) -> bool:
+    name = text.partition(" (")[0]  # a note in parentheses is removed later
+    return len(name.split()) <= MAX_NAME_WORDS and not (_NOT_IN_NAMES.search(name) or _LOWERCASE_NOTE.search(name))
+
+
+def _is_heading(text: str) -> bool:
+    """Whether a line has only ordinary words, such as "Our celebrities", and doesn't begin with a first name."""
+    words = [word for word in key(text).split() if not word.isdecimal()]
+    return bool(words) and load_dictionary().issuperset(words) and words[0] not in load_vocabulary().given
