@@ -11,6 +11,7 @@ from luqum.exceptions import ParseError
 
 from aggregator.query.analysis import split_words, stems, words
 from aggregator.query.dates import parse_date_range
+from aggregator.query.field_gaps import close_name_gaps, close_time_gaps
 from aggregator.query.fields import (
     FIELDS,
     KEYWORD_FIELDS,
@@ -24,7 +25,7 @@ from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.lucene import parse_lucene
 from aggregator.query.names import MAX_NAME_WORDS, OPERATORS, group_names
 from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Phrase, Prefix, TextField, Words, any_of
-from aggregator.query.normalize import QUOTED_WILDCARD, normalize_query, note_foreign_syntax
+from aggregator.query.normalize import QUOTED_WILDCARD, QUOTES, normalize_query, note_foreign_syntax
 from aggregator.query.precedence import apply_precedence
 from aggregator.query.stop_words import drop_stop_words_at_operators
 
@@ -77,7 +78,8 @@ def parse(text: str, lookup: Lookup | None = None) -> ParsedQuery:
     if len(text) > MAX_QUERY_CHARS:
         notes.append(f"The query is cut after {MAX_QUERY_CHARS:,} characters.")
     notes += note_foreign_syntax(text[:MAX_QUERY_CHARS])
-    normalized = normalize_query(text[:MAX_QUERY_CHARS])
+    joined = close_name_gaps(close_time_gaps(text[:MAX_QUERY_CHARS].translate(QUOTES)), lookup)
+    normalized = normalize_query(joined)
     try:
         node = builder.build(group_names(normalized, lookup))
         has_operators = _has_operators(normalized)

@@ -8,6 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from aggregator.query.analysis import normalize_name
+from aggregator.query.field_gaps import close_time_gaps
 from aggregator.query.fields import FIELDS_AND_ALIASES, Period
 from aggregator.query.nodes import Between, all_of, conditions
 from aggregator.query.normalize import QUOTES
@@ -73,6 +74,7 @@ def split_time(text: str, when: When | None, leniency: int = ANYWHERE) -> TimedQ
         return None
     text = text.translate(QUOTES).replace("’", "'").rstrip()
     text = _WHITESPACE.sub(" ", text)  # on long runs of it, the patterns below would backtrack for seconds or hours
+    text = close_time_gaps(text)  # such a time belongs to its field
     tail = (_TAIL.search(text) or [""])[0]
     text = text.removesuffix(tail)
     words = [*re.finditer(r"\S+", text)]
