@@ -96,6 +96,14 @@ def match_word(text: str, others: Sequence[str] = ()) -> Node:
     return Best((_word_or_phrase(text), Weighted(Best(tuple(nodes)), SYNONYM_WEIGHT)))
 
 
+def allow_phrases(node: Node, phrases: Sequence[str]) -> Node:
+    """Stories that match the node, or have one of these phrases exactly. A phrase counts like a synonym."""
+    if not phrases:
+        return node
+    others = tuple(Phrase(text, is_exact=True, has_spellings=False) for text in phrases)
+    return Best((node, Weighted(Best(others), SYNONYM_WEIGHT)))
+
+
 def match_title(text: str, others: Sequence[str] = (), *, is_adjacent: bool = True) -> Node:
     """Stories that have a title, or one of its other names. "The Crown" is not any crown.
 
