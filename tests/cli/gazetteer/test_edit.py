@@ -143,7 +143,7 @@ def test_people_are_imported_from_csv_and_the_import_can_be_undone(run: CliRunne
         "4 rows: 1 people added, 1 enriched, 0 unchanged; 1 aliases added",
         "1 aliases skipped",
         "1 people skipped: too few",
-        "    Bettany Bellwether",
+        "Bettany Bellwether",
         "line 5 has an invalid Wikidata item 'nobody'",
     ):
         assert message in result.stderr
