@@ -13,7 +13,7 @@ from aggregator.text.wordlists import load_dictionary
 MAX_NAME_WORDS = 6
 SAMPLE_LINES = 100  # by which a file is judged
 _LIST_MARK = re.compile(r"^(?:[-*•]|\d{1,4}[.)])\s+")  # but not the number in "50 Cent"
-_NOT_IN_NAMES = re.compile(r"[:@/=<>]|^\W*\d[\W\d]*$")  # a heading, an address or a number
+_NOT_IN_NAMES = re.compile(r"[:@/=<>\x00-\x1f]|^[\W\d]*$")  # a heading, an address, binary data or a number
 _LOWERCASE_NOTE = re.compile(r", (?!the |jr|sr)[a-z0-9]")  # "Ada Lind, singer", unlike "Lind, Ada" or "Ada, the Great"
 
 
