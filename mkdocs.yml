@@ -94,6 +94,9 @@ nav:
       - cli.md
       - settings.md
       - formats.md
+      - query-reference.md
+      - people-reference.md
+      - limits.md
       - sites-reference.md
       - scrapy-reference.md
       - elasticsearch-reference.md
@@ -107,6 +110,7 @@ nav:
       - internals/people.md
       - internals/labels.md
       - internals/posts.md
+      - internals/backups.md
       - internals/grouping.md
       - internals/ranking.md
       - internals/indexes.md

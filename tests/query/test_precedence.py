@@ -1,4 +1,4 @@
-"""A query matches exactly the stories that the precedence in docs/query.md gives, computed here with sets."""
+"""A query matches the stories that the precedence in docs/query-reference.md gives, computed here with sets."""
 
 from functools import reduce
 from itertools import product

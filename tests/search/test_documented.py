@@ -1,11 +1,11 @@
-"""docs/query.md covers the whole query language."""
+"""docs/query-reference.md covers the whole query language."""
 
 from pathlib import Path
 
 from aggregator.query.fields import FIELDS, ORIGINAL
 from aggregator.query.states import STATES
 
-TEXT = (Path(__file__).parents[2] / "docs" / "query.md").read_text(encoding="utf-8")
+TEXT = (Path(__file__).parents[2] / "docs" / "query-reference.md").read_text(encoding="utf-8")
 
 
 def test_every_field_of_the_query_language_is_documented() -> None:
