@@ -1,0 +1,1 @@
+"""Random cases of everything that the program says in its own voice, for somebody else to grade."""
