@@ -11,7 +11,7 @@ from aggregator.index.base import ClusterBucket, ValueBucket
 from aggregator.model import Story, UnlinkedName
 from aggregator.query.nodes import And, Between, Everything, Exact, Node, Not
 from tests.support.backends import BACKENDS, open_filled_index, temporary_server_index
-from tests.support.stories import day, make_person, make_story, make_wire_story
+from tests.support.stories import day, make_named_person, make_person, make_story, make_wire_story
 
 IDA, OLE = UnlinkedName("Ida Umber-Ódé", "about", 0.8), UnlinkedName("Ole Fenn", "mention", 0.2)
 ZORA, MILO = make_person("zora-quill"), make_person("milo-vance", "mention")
@@ -84,6 +84,17 @@ def test_top_values_respects_the_limit(sample_index: Index) -> None:
 def test_top_values_can_be_restricted_to_given_values(sample_index: Index) -> None:
     buckets = sample_index.top_values(Everything(), "celebrity", 1, among={"zora-quill", "nobody"})
     assert buckets == (ValueBucket("zora-quill", 3, day(1.5), day(8)),)
+
+
+def test_top_values_counts_the_stories_about_given_people_without_mentions(index: Index) -> None:
+    mara, ivo = make_named_person("Mara Quill"), make_named_person("Ivo Rell")
+    casts = [(mara, replace(ivo, role="mention")), (mara, ivo), (replace(mara, role="mention"),)]
+    index.put([make_story(f"s{n}", at=n, people=people) for n, people in enumerate(casts)])
+    index.refresh()
+    assert index.top_values(Everything(), "about", 5, [day(0), day(1), day(3)], among={ivo.id, mara.id, "nobody"}) == (
+        ValueBucket(mara.id, 2, day(0), day(1), (1, 1)),
+        ValueBucket(ivo.id, 1, day(1), day(1), (0, 1)),
+    )
 
 
 def test_sites_lists_each_site_that_has_stories_once(index: Index) -> None:
