@@ -3,13 +3,14 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from aggregator.index import Search
 from aggregator.model import Person
 from aggregator.people.facts import GroupMembership as GroupMembership
 from aggregator.people.facts import RelatedPerson as RelatedPerson
 from aggregator.query.nodes import Between
 from aggregator.search.analytics.companions import Trend, find_companions
 from aggregator.search.analytics.terms import Term, count_background, find_typical_terms
-from aggregator.search.analytics.trending import DEFAULT_WINDOW, find_trending
+from aggregator.search.analytics.trending import DEFAULT_PAST, DEFAULT_WINDOW, find_trending
 from aggregator.service.context import AppContext
 from aggregator.web.views.person_facts import CelebrityProfile as CelebrityProfile
 from aggregator.web.views.person_facts import build_profile as build_profile
@@ -67,7 +68,7 @@ def trending_celebrities(
         now = context.now().now
         until = min(end or now, now)
         window = until - start if start else DEFAULT_WINDOW
-        if window <= timedelta():
+        if window <= timedelta() or (start and not _has_past(context, start)):
             return ()
         return tuple(
             TrendingCelebrity(
@@ -77,6 +78,11 @@ def trending_celebrities(
         )
 
     return context.cache.get_or_set(("trending", start, end), TRENDING_TTL_S, find, allow_stale=True)[:limit]
+
+
+def _has_past(context: AppContext, start: datetime) -> bool:
+    """Without stories from before a period, we don't know what is usual."""
+    return context.index.search(Search(Between(start - DEFAULT_PAST, start), limit=0)).total > 0
 
 
 def typical_terms(context: AppContext, person: Person, limit: int) -> tuple[Term, ...]:

@@ -75,11 +75,11 @@ def test_two_sites_of_one_outlet_are_not_two_outlets(index: Index) -> None:
     assert not list_links(client, ".outlets a")
 
 
-def test_of_many_outlets_a_card_names_eight_and_counts_the_rest(index: Index) -> None:
+def test_of_many_outlets_a_card_names_four_and_counts_the_rest(index: Index) -> None:
     client = load(index, make_report("quay"), *(make_report(f"site{n}", minutes=n) for n in range(1, 12)))
     (others,) = get_page(client, "/").cssselect(".outlets")
-    assert len(others.cssselect("a")) == 8
-    assert get_text(others).endswith("site8 and 3 more")
+    assert len(others.cssselect("a")) == 4
+    assert get_text(others).endswith("site4 and 7 more")
 
 
 def test_a_line_has_its_outlets_and_the_denial_of_its_headline(index: Index) -> None:

@@ -241,6 +241,7 @@ def test_a_day_of_another_year_has_its_year(week: TestClient) -> None:
         ("/?day=2026-11-18", True),
         ("/?day=2026-11-17", False),
         ("/?day=2026-11-28", False),
+        ("/?since=2026-01-01", False),
         ("/celebrities", True),
         ("/celebrities?since=24+hours+ago", False),
     ],

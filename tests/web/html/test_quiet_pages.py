@@ -57,15 +57,21 @@ def test_a_headline_is_not_labelled_as_on_the_record(index: Index, path: str) ->
 
 def test_a_card_has_no_chip_for_a_passing_mention(index: Index) -> None:
     assert [
-        get_text(chip) for chip in load_and_get_page(index, "/", make_full_story()).cssselect("article .people li")
+        get_text(chip)
+        for chip in load_and_get_page(index, "/search", make_full_story()).cssselect("article .people li")
     ] == [ODALYS.name]
+
+
+def test_the_front_page_has_no_chips_for_people_whom_the_reader_does_not_follow(index: Index) -> None:
+    (card,) = load_and_get_page(index, "/", make_full_story()).cssselect("article")
+    assert not card.cssselect(".people")
 
 
 def test_a_card_has_no_chip_for_a_minor(index: Index) -> None:
     gazetteer = Gazetteer.of([Entry.of(ODALYS.id, ODALYS.name, (), born=NOON.year - 12)])
     index.put([make_full_story()])
     index.refresh()
-    page = get_page(make_client(create_app(AppContext(Config.load(), index, gazetteer, lambda: NOW))), "/")
+    page = get_page(make_client(create_app(AppContext(Config.load(), index, gazetteer, lambda: NOW))), "/search")
     assert len(page.cssselect("article")) == 1
     assert page.cssselect("article .people") == []
 
