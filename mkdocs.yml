@@ -97,6 +97,8 @@ nav:
       - query-reference.md
       - people-reference.md
       - limits.md
+      - web-reference.md
+      - api-reference.md
       - sites-reference.md
       - scrapy-reference.md
       - elasticsearch-reference.md
@@ -114,6 +116,7 @@ nav:
       - internals/grouping.md
       - internals/ranking.md
       - internals/indexes.md
+      - internals/pages.md
       - internals/server.md
       - why.md
       - internals/assumptions.md
