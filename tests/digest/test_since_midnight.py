@@ -84,6 +84,14 @@ def test_a_second_lawsuit_is_listed_if_it_has_another_subject_or_many_outlets(
     assert list_titles(compose_digest(index)) == [title] * is_listed
 
 
+def test_a_lawsuit_that_reaches_a_second_person_is_listed_within_its_event(index: Index) -> None:
+    title = "Tavian Brightwater sued for fraud with Odalys Merrowick"
+    later = make_report("port", title, NIGHT)
+    later = replace(later, people=(*later.people, ODALYS))
+    store_as_event(index, make_report("quay", "Tavian Brightwater sued by a roofer"), later)
+    assert list_titles(compose_digest(index)) == [title]
+
+
 def test_a_story_with_only_a_date_counts_from_local_midnight(index: Index) -> None:
     clock = replace(UTC_CLOCK, zone=ZoneInfo("America/New_York"))
     arrest = make_report("port", ARREST, clock.now, published=NOON + 12 * HOUR, published_precision="day")
