@@ -2,10 +2,12 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import UTC, datetime
 
 from aggregator.clusters.citations import choose_citation
+from aggregator.clusters.shown_labels import show_label
 from aggregator.digest.outlets import outlet_name
-from aggregator.model import EVIDENCE_HEADINGS, EvidenceLabel, Story
+from aggregator.model import EVIDENCE_HEADINGS, Citation, Evidence, EvidenceLabel, Story
 from aggregator.ranking.summary import choose_summary
 from aggregator.text.printable import comparison_key
 
@@ -16,7 +18,11 @@ MAX_URL_CHARS = 1_000
 
 @dataclass(frozen=True, slots=True)
 class CreditedQuote:
-    """A labelled sentence, with the id, URL and outlet of its story. speaker: empty unless the sentence names one."""
+    """A labelled sentence, with the id, URL and outlet of its story.
+
+    speaker: empty unless the sentence names one.
+    shown_heading: what readers see of the label; None if they see no label. is_red: it says that the news is denied.
+    """
 
     story: str
     url: str
@@ -24,16 +30,29 @@ class CreditedQuote:
     label: EvidenceLabel
     sentence: str
     speaker: str = ""
+    shown_heading: str | None = ""
+    is_red: bool = False
+
+    def __post_init__(self) -> None:
+        """Decide how to show a quotation that an earlier release stored. It is taken to be from the opening."""
+        if self.shown_heading != "":
+            return
+        evidence = Evidence(self.label, self.sentence, "body")
+        any_time = datetime.fromtimestamp(0, UTC)
+        shown = show_label(Citation(evidence, self.story, self.outlet, self.url, any_time))
+        object.__setattr__(self, "shown_heading", shown.heading if shown else None)
+        object.__setattr__(self, "is_red", bool(shown and shown.is_red))
 
     @property
     def heading(self) -> str:
-        """Return the label as readers see it."""
-        return EVIDENCE_HEADINGS[self.label]
+        """Return `shown_heading`, or the name of the label if readers see none."""
+        return self.shown_heading or EVIDENCE_HEADINGS[self.label]
 
     @property
     def text(self) -> str:
-        """Return the label, the sentence and the outlet on one line."""
-        return f"{self.heading}: “{self.sentence}” ({self.outlet})"
+        """Return the label if readers see it, the sentence and the outlet on one line."""
+        quotation = f"“{self.sentence}” ({self.outlet})"
+        return f"{self.shown_heading}: {quotation}" if self.shown_heading else quotation
 
     def is_headline(self, title: str) -> bool:
         """Return whether the sentence is this headline, so that it need not be printed again."""
@@ -42,8 +61,10 @@ class CreditedQuote:
     def adds_to(self, title: str) -> bool:
         """Return whether the quotation is worth showing below this headline.
 
-        It is not if it would only label the headline itself as "On the record".
+        It is not if readers see no label, or if it would only label the headline itself as "On the record".
         """
+        if self.shown_heading is None:
+            return False
         return self.label != "on_record" or not self.is_headline(title)
 
     def text_below(self, title: str) -> str:
@@ -80,6 +101,7 @@ def quote_story(story: Story) -> CreditedQuote | None:
     evidence = story.evidence
     if evidence is None or len(evidence.sentence) > MAX_SENTENCE_CHARS or story.is_withdrawn:
         return None
+    shown = show_label(story)
     return CreditedQuote(
         story=story.id,
         url=story.url if len(story.url) <= MAX_URL_CHARS else "",
@@ -87,6 +109,8 @@ def quote_story(story: Story) -> CreditedQuote | None:
         label=evidence.label,
         sentence=" ".join(evidence.sentence.split()),
         speaker=evidence.speaker,
+        shown_heading=shown.heading if shown else None,
+        is_red=bool(shown and shown.is_red),
     )
 
 

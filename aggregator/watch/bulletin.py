@@ -83,9 +83,26 @@ class Alert:
         return (*self.statements, self.quote)
 
     @property
+    def shown_statements(self) -> tuple[CreditedQuote, ...]:
+        """The new statements, with or without a label, apart from one that would only repeat the headline."""
+        return tuple(each for each in self.statements if each.adds_to(self.title) or not each.is_headline(self.title))
+
+    @property
+    def shown_quote(self) -> CreditedQuote | None:
+        """`quote`, if readers see its label and it is none of the new statements."""
+        if self.quote is None or self.quote in self.statements or not self.quote.adds_to(self.title):
+            return None
+        return self.quote
+
+    @property
+    def shown_quotations(self) -> tuple[CreditedQuote, ...]:
+        """Those of `quotations` that readers see."""
+        return (*self.shown_statements, self.shown_quote) if self.shown_quote else self.shown_statements
+
+    @property
     def teaser(self) -> str:
         """The excerpt, unless a quotation says the same."""
-        return "" if any(quote.contains(self.excerpt) for quote in self.quotations) else self.excerpt
+        return "" if any(quote.contains(self.excerpt) for quote in self.shown_quotations) else self.excerpt
 
 
 @dataclass(frozen=True, slots=True)

@@ -110,7 +110,7 @@ def _alert_title(alert: Alert) -> str:
 def _chat_item(alert: Alert) -> ChatItem:
     notes = [
         *(alert.news or [alert.outlet]),
-        *(quote.text_below(alert.title) for quote in alert.quotations if quote.adds_to(alert.title)),
+        *(quote.text_below(alert.title) for quote in alert.shown_quotations),
     ]
     notes += map(_credit_headline, alert.other_headlines)
     if ours := f"{alert.mention_note} {alert.identity_note}".strip():

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.digest import FORMATS, DigestStore, Edition, Format, StoredDigest, events, gather, render
+from aggregator.digest import FORMATS, CreditedQuote, DigestStore, Edition, Format, StoredDigest, events, gather, render
 from aggregator.digest.composing import compose
 from aggregator.digest.redaction import redact_edition
 from aggregator.index import Index
-from aggregator.model import Absence, Attribution, to_dict
+from aggregator.model import Absence, Attribution, from_dict, to_dict
 from aggregator.ranking.reader import ReaderProfile
 from aggregator.watch.digests import digest_message
-from tests.support.digests import DAY, UTC_CLOCK, compose_digest, with_evidence
+from tests.support.digests import DAY, UTC_CLOCK, compose_digest, move_evidence_down, with_evidence
 from tests.support.durations import HOUR
 from tests.support.editions import EDITION
 from tests.support.newsroom import NOON
@@ -53,6 +53,8 @@ def test_json_and_chat_messages_have_the_quotation(denied_edition: Edition) -> N
         "label": "denial",
         "sentence": SENTENCE,
         "speaker": "Her publicist",
+        "shown_heading": "Denial reported",
+        "is_red": True,
     }
     assert digest_message(denied_edition).headlines[0].note.endswith(f"Denial reported: “{SENTENCE}” (port)")
 
@@ -115,11 +117,28 @@ def test_rumours_can_be_left_out(index: Index) -> None:
     assert {event.lead.outlet for event in edition.events} == {"port", "pier"}
 
 
-def test_an_outlet_is_called_first_only_if_another_credits_it(index: Index) -> None:
+@pytest.mark.parametrize(("sites", "expected"), [(["port"], "quay"), (["port", "pier"], "First at quay")])
+def test_an_outlet_is_called_first_only_if_two_others_credit_it(index: Index, sites: list[str], expected: str) -> None:
     credit = Attribution("quay", "outlet_itself", 0, 5, "quay", cue="reports")
-    store_as_event(index, make_outlet_story("quay"), make_outlet_story("port", NOON + HOUR, attributions=(credit,)))
-    store_as_event(index, make_outlet_story("pier"), make_outlet_story("dock", NOON + HOUR))
-    assert {event.credit for event in compose_digest(index).events} == {"First at quay", "pier"}
+    crediting = [make_outlet_story(site, NOON + HOUR, attributions=(credit,)) for site in sites]
+    store_as_event(index, make_outlet_story("quay"), *crediting)
+    (event,) = compose_digest(index).events
+    assert (event.by, event.credit) == ("quay", expected)
+
+
+@pytest.mark.parametrize("form", ["html", "markdown", "text", "atom"])
+def test_an_unreliable_label_is_not_shown_and_its_sentence_stays_the_summary(index: Index, form: Format) -> None:
+    sentence = "A source says that Merrowick is selling the bakery."
+    edition = compose_digest(index, move_evidence_down(replace(RUMOUR, title="Bakery for sale", body=sentence)))
+    text = render(edition, form)
+    assert "Unnamed source" not in text
+    assert text.count(sentence) == 1
+
+
+def test_a_quotation_of_an_earlier_release_shows_only_a_reliable_label() -> None:
+    stored = {"story": "1", "url": "", "outlet": "quay", "label": "on_record", "sentence": "She confirmed it."}
+    assert from_dict(CreditedQuote, stored).shown_heading is None
+    assert from_dict(CreditedQuote, stored | {"label": "denial"}).is_red
 
 
 @pytest.mark.parametrize("form", FORMATS)

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from aggregator.digest import DigestStore, Edition, StoredDigest, compose, gather
 from aggregator.index import Index
-from aggregator.model import Claim, ClaimStatus, Evidence, EvidenceLabel, Story, UnlinkedName
+from aggregator.model import Claim, ClaimStatus, Evidence, EvidenceLabel, Span, Story, UnlinkedName
 from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile
 from aggregator.text.days import Clock
 from tests.support.newsroom import NOON, make_full_story
@@ -46,6 +46,12 @@ def with_evidence(story: Story, label: EvidenceLabel, sentence: str, speaker: st
     claim = Claim(STATUSES.get(label), "none", "other" if label == "denial" else None)
     evidence = Evidence(label, sentence, "body", speaker)
     return replace(story, body=f"{story.body}.\n\n{sentence}", evidence=evidence, main_claim=claim)
+
+
+def move_evidence_down(story: Story) -> Story:
+    """Return the story as if the sentence of its evidence stood far below its opening."""
+    assert story.main_claim
+    return replace(story, main_claim=replace(story.main_claim, evidence=Span(3000, 3050)))
 
 
 def make_story_about(

@@ -42,6 +42,7 @@ EVENT = DigestEvent(
     more=6,
     people=("Odalys <b>Merrowick</b>",),
     by="Harbour_Post",
+    is_first_established=True,
 )
 BRIEF = BriefEvent("c9", "9", "A ferry <b>sails</b>", "https://pier.example/d", "Glimmer", 3, "en")
 EDITION = Edition(

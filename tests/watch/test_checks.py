@@ -275,7 +275,7 @@ def test_an_event_older_than_the_watch_is_reported_only_for_a_new_development(su
         with_evidence(make_outlet_story("pier", NOON + HOUR), "on_record", "Her agent confirmed it."),
     )
     subscriber.check(NOON + 2 * HOUR)
-    assert subscriber.news() == ["On the record: “Her agent confirmed it.” (pier)"]
+    assert subscriber.news() == ["“Her agent confirmed it.” (pier)"]
 
 
 def test_merged_clusters_are_not_reported_again(subscriber: Subscriber) -> None:

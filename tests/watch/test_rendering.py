@@ -16,7 +16,7 @@ def test_page_text_is_escaped_and_only_http_urls_are_linked() -> None:
     page = render_bulletin(BULLETIN, "https://news.example").html
     assert xpath(page, "//script | //b | //i | //img | //link") == []
     assert xpath(page, "//h2/a/@href") == ["https://news.example/a?q='2'%22%3Cx%3E", "#"]
-    assert xpath(page, "//a[text()='Full coverage']/@href") == [
+    assert xpath(page, "//a[text()='Details']/@href") == [
         "https://news.example/clusters/c1", "https://news.example/clusters/c2"
     ]  # fmt: skip
     assert "<script" in xpath(page, "string(//h2)")

@@ -7,7 +7,7 @@ from aggregator.watch.bulletin import Alert, Bulletin, Delivery, OutgoingBulleti
 from aggregator.watch.redaction import redact_alerts
 from aggregator.watch.rendering import render_bulletin, render_feed
 from aggregator.watch.state import load_bulletins
-from tests.support.digests import with_evidence
+from tests.support.digests import move_evidence_down, with_evidence
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.watches import Subscriber, make_outlet_story, store_as_event
@@ -63,7 +63,27 @@ def test_a_repeat_by_the_same_speaker_is_not_an_update_but_a_new_speaker_is(subs
         make_outlet_story("dock", NOON + 6 * HOUR), "on_record", "Brightwater confirmed the sale.", "Brightwater"
     )
     assert add_and_check(subscriber, confirmation, hours=7) == 1
-    assert subscriber.news() == ["On the record: “Brightwater confirmed the sale.” (dock)"]
+    assert subscriber.news() == ["“Brightwater confirmed the sale.” (dock)"]
+
+
+def test_a_statement_whose_label_is_not_shown_is_still_sent_with_its_sentence(subscriber: Subscriber) -> None:
+    subscriber.watch()
+    add_and_check(subscriber, hours=1)
+    statement = with_evidence(make_outlet_story("dock", NOON + 2 * HOUR), "on_record", "Her agent confirmed the sale.")
+    assert add_and_check(subscriber, statement, hours=3) == 1
+    for text in render_all_formats(subscriber):
+        assert "“Her agent confirmed the sale.”" in text
+        assert "On the record" not in text
+
+
+def test_a_denial_far_down_a_story_is_sent_under_a_plain_heading(subscriber: Subscriber) -> None:
+    subscriber.watch()
+    add_and_check(subscriber, hours=1)
+    assert add_and_check(subscriber, move_evidence_down(DENIAL), hours=3) == 1
+    for text in render_all_formats(subscriber):
+        assert SENTENCE in text.partition("Also reported")[2]
+        assert "Denial reported" not in text
+        assert "quote denial" not in text
 
 
 def test_a_denial_that_is_added_to_a_known_story_is_an_update(subscriber: Subscriber) -> None:
