@@ -51,6 +51,9 @@ def _may_be_name(text: str) -> bool:
 
 
 def _is_heading(text: str) -> bool:
-    """Whether a line has only ordinary words, such as "Our celebrities", and doesn't begin with a first name."""
+    """Whether a line reads like "Our Celebrities" or "Tattle guest list", and doesn't begin with a first name."""
     words = [word for word in key(text).split() if not word.isdecimal()]
-    return bool(words) and load_dictionary().issuperset(words) and words[0] not in load_vocabulary().given
+    if not words or words[0] in load_vocabulary().given:
+        return False
+    ends_like_sentence = text[0].isupper() and text.split()[-1] in load_dictionary()  # which is in lower case
+    return ends_like_sentence or load_dictionary().issuperset(words)

@@ -23,6 +23,7 @@ def read_names(path: Path) -> list[str]:
         "# actors\n- Ansel Quarrington\n- Bryony Fallowmere\n# rappers\n- 21 Herons\n",
         "Our celebrities 2026\n1. Ansel Quarrington\n2. Bryony Fallowmere (actor)\n3. 21 Herons\n",
         '"Ansel Quarrington",\n"Bryony Fallowmere",\n"21 Herons",\n',
+        "Glimmerton guests\n\nAnsel Quarrington\nBryony Fallowmere\n21 Herons\n",
         "Quarrington, Ansel\nBryony Fallowmere\n21 Herons\n",
     ],
 )
