@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import ssl
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -175,7 +176,7 @@ def test_the_link_to_confirm_an_address_needs_no_password(visitor: httpx2.Client
 
 def test_the_daily_backup_is_intact_and_replaces_those_that_are_old(installation: Installation) -> None:
     backups = installation.server.root / "var" / "backups" / "aggregator"
-    (first,) = backups.glob("*Z")
+    first = min(backups.glob("*Z"))
     old, notes = backups / "20200101T000000Z", backups / "notes"
     for folder in (old, notes):
         folder.mkdir()
@@ -183,3 +184,21 @@ def test_the_daily_backup_is_intact_and_replaces_those_that_are_old(installation
     installation.server.run("/etc/cron.daily/aggregator-backup")
     assert (old.exists(), notes.exists(), first.exists()) == (False, True, True)
     assert "is intact" in installation.server.run("aggregator restore /var/backups/aggregator --check")
+
+
+def test_a_backup_is_restored_on_a_new_server(installation: Installation) -> None:
+    old_root = installation.server.root
+    installation.server.run("/etc/cron.daily/aggregator-backup")
+    (restore,) = re.findall(r"^    (.+ restore .+)", PAGE, re.MULTILINE)
+    (change_owner,) = re.findall(r"`(chown .+?)`", PAGE)
+    with make_public_folder() as root, ExitStack() as processes:
+        server = RecipeServer(root, installation.mailbox, SETTINGS, processes)
+        (root / "opt").symlink_to(old_root / "opt")
+        shutil.copytree(old_root / "var/backups/aggregator", root / "var/backups/aggregator")
+
+        server.follow(re.sub(r".+ init .+", restore, STEPS[0]))
+        server.run(change_owner)
+
+        assert TITLE in server.run("aggregator search lighthouse")
+        assert "paper" in server.run("aggregator sites list")
+        assert "ada" in server.run("aggregator keys list")

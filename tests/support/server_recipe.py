@@ -108,6 +108,7 @@ class RecipeServer:
             "MAIL_USER='news@example.org'": f"MAIL_USER='{USER}'",
             "your mail password": PASSWORD,
             "-o aggregator": f"-o {self._user.pw_name}",
+            "chown -R aggregator": f"chown -R {self._user.pw_name}",
             "listen 80": f"listen 127.0.0.1:{self.http_port}",
             "listen 443": f"listen 127.0.0.1:{self.https_port}",
             "listen [::]": "# listen [::]",
