@@ -16,8 +16,15 @@ MAX_SOURCE_START = 700  # characters of the body; a source that is quoted later 
 
 _ACCUSATIONS = read_sections(Path(__file__).with_name("data") / "allegations.txt")
 _ACCUSATION = re.compile(rf"\b(?:{'|'.join(_ACCUSATIONS['accusations'] + _ACCUSATIONS['crimes'])})\b", re.IGNORECASE)
-# An opening quotation mark. An apostrophe follows a letter, or precedes a digit as in '90s.
-_QUOTATION = re.compile(r"""["“]|(?<!\w)['‘][^\s\d]""")
+# The start of a quotation of at least four words. Shorter ones are often titles.
+_QUOTATION = re.compile(
+    r"""
+    (?<!\w) ["“'‘] (?!\d)                     # an opening mark, and not the apostrophe of '90s
+    (?: [^\s"“”]* [^\s"“”'’] \s+ ){3}        # three words, none of which ends the quotation
+    [^\s"“”]
+    """,
+    re.VERBOSE,
+)
 
 
 @dataclass(frozen=True, slots=True)

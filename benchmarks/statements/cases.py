@@ -157,7 +157,7 @@ def _thread_cases(news: IndexedNews) -> Iterator[Case]:
         for point in thread.turning_points:
             if point.id != thread.main_event.id:
                 text = f"{_describe_all([title, by_id[point.headline_id]])}\n\nThe whole list:\n\n{points}"
-                yield Case("turning-points", f"{thread.title}\n\nTurning points: {point.headline}", text)
+                yield Case("turning-points", f"{thread.title}\n\nSelected events: {point.headline}", text)
             for event in (point, *point.related):
                 if event.id != thread.main_event.id:
                     text = _describe_all([title, by_id[event.headline_id]])

@@ -17,7 +17,7 @@ JUDGEMENTS = {
     "copy-of": "The story has the text of the named outlet's story, or a part of it, as the words say.",
     "who-credits-whom": "The outlet below credits or copies the outlet above it in a story of the event.",
     "related-stories": "The event is related to the story whose headline is the title of the page.",
-    "turning-points": "The event is one of the main developments of the running story that the page is about.",
+    "turning-points": "The event is among up to ten that were selected from the stories related to the page's title.",
     "later-report": "The quoted report came later, and the news has changed since the headline above it.",
     "trending": "So many stories of the last day are about the person, and that is more than usual.",
     "recent-report": "The quoted headline is a report on the death, marriage or separation of the page's person.",

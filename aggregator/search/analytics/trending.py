@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
-from aggregator.query.nodes import And, Between, Everything, Exact, Node
+from aggregator.query.nodes import And, Between, Everything, Node
 
 DEFAULT_WINDOW = timedelta(days=1)  # whole days, because outlets write more at some hours than at others
 DEFAULT_PAST = timedelta(days=28)  # whole weeks, because they write more on some days
@@ -57,18 +57,19 @@ def find_trending(
     is_listed: whether the person with an id may be returned; see `people.facts.is_listed`.
     """
     borders = (now - window - past, now - window, now)
-    before, recent = index.timeline(And((query, Between(borders[0], now))), borders)
+    both_periods = And((query, Between(borders[0], now)))
+    before, recent = index.timeline(both_periods, borders)
     if not recent:
         return ()
     buckets = index.top_values(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
+    candidates = [bucket.value for bucket in buckets if bucket.stories >= MIN_STORIES and is_listed(bucket.value)]
+    if not candidates:
+        return ()
     rated = []
-    for bucket in buckets:
-        if bucket.stories < MIN_STORIES or not is_listed(bucket.value):
-            continue
-        # An index can list only whom its stories name, so the stories about each person are counted separately.
-        about_before, about_now = index.timeline(And((query, Exact("about", bucket.value))), borders)
+    for subject in index.top_values(both_periods, "about", len(candidates), borders, among=candidates):
+        about_before, about_now = subject.over
         if about_now >= MIN_STORIES:
-            rated.append(_rate(bucket.value, about_now, about_before, windows=before / recent))
+            rated.append(_rate(subject.value, about_now, about_before, windows=before / recent))
     surprising = (person for person in rated if person.stories > person.expected and person.surprise >= MIN_SURPRISE)
     return tuple(sorted(surprising, key=lambda person: (-person.surprise, -person.stories, person.id))[:limit])
 
