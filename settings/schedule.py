@@ -14,7 +14,9 @@ QUIET_HOURS = ""  # Hours in `TIMEZONE` during which no crawl starts, such as `0
 # Whether sites that cover a hot event (one that many outlets are reporting now) are crawled first and twice as often.
 # The job `heat` finds these sites, so it must be on in `JOBS`.
 HOT_FASTER = False
-JOBS = {  # The schedule of each job: a duration, a cron expression in `TIMEZONE`, or `""` to disable it.
+# The schedule of each job: a duration, a cron expression in `TIMEZONE`, or `""` to disable it. A job that is left out
+# is off too, so `AGGREGATOR_JOBS` must list all the jobs that you want.
+JOBS = {
     "heat": "10m",
     "alerts": "5m",
     "digest": "0 6-23 * * *",

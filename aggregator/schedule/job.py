@@ -4,8 +4,15 @@ import os
 from dataclasses import dataclass
 from datetime import datetime
 
+from aggregator.config import Config
+
 CRAWL = "crawl "  # the name of a crawl job is this prefix and the name of its site
+# No alert goes out without the first job, and no incident without the second. So they go before all other jobs.
+ESSENTIAL_JOBS = ("alerts", "health")
+DEFAULT_JOBS = ("alerts", "digest", "newcomers", "health", "retention", "compaction")  # those that a new project runs
 SCHEDULER_VARIABLE = "CELEBRITY_AGGREGATOR_JOB"  # is set in the environment of a job that a scheduler has started
+
+OMITTED_JOBS_ADVICE = 'list every job in JOBS, with "" as the schedule of those that you don\'t want'
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,11 +22,18 @@ class Job:
     name: a name such as "alerts" or "crawl glimmer".
     due: when the job became or will become due.
     is_hot: it crawls a site that covers one of the hottest events.
+    postponed_from: when a crawl first became due, if it did not start before the quiet hours began.
     """
 
     name: str
     due: datetime
     is_hot: bool = False
+    postponed_from: datetime | None = None
+
+    @property
+    def is_essential(self) -> bool:
+        """Whether the job goes before all others that are due."""
+        return self.name in ESSENTIAL_JOBS
 
     @property
     def site(self) -> str:
@@ -42,6 +56,15 @@ def command(name: str) -> tuple[str, ...]:
     if name.startswith(CRAWL):
         return ("crawl", name.removeprefix(CRAWL), "--due", "--format", "json")
     return ("job", name, "--due")
+
+
+def describe_omitted_jobs(config: Config) -> str:
+    """Say which of the usual jobs are off because JOBS doesn't name them. Return an empty string if it names all."""
+    usual_jobs = (*DEFAULT_JOBS, "heat") if config.hot_faster else DEFAULT_JOBS
+    omitted = [name for name in usual_jobs if name not in config.jobs]
+    if not omitted:
+        return ""
+    return f"these jobs are off, because JOBS leaves them out: {', '.join(omitted)}"
 
 
 def is_run_by_scheduler() -> bool:

@@ -1,4 +1,4 @@
-# Alerts over the metrics of `aggregator serve`; docs/monitoring.md says what each metric is.
+# Alerts over the metrics of `aggregator serve`; docs/metrics.md says what each metric is.
 # Problems of single sites are found by `aggregator health`, which compares each site with its own history.
 groups:
   - name: aggregator
@@ -17,15 +17,27 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot reach the index"
           action: "see to Elasticsearch, or the disk of the embedded index; what is fetched meanwhile waits in incoming/"
+      - alert: AggregatorWorkStopped
+        expr: max(aggregator_work_stopped) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "scheduled work has stopped, or no site delivers news"
+          action: "`aggregator health` says why"
       - alert: AggregatorNoNews
-        expr: time() - max(aggregator_site_newest_story_timestamp_seconds) > 6 * 3600
+        # It counts up to the last crawl, and not up to now, because no story is found during QUIET_HOURS.
+        expr: >-
+          max(aggregator_site_last_crawl_timestamp_seconds) - max(aggregator_site_newest_story_timestamp_seconds)
+          > 6 * 3600
         for: 30m
         labels: {severity: page}
         annotations:
           summary: "no new story for six hours"
-          action: "see `aggregator schedule`, or whatever starts the crawls"
+          action: "`aggregator health` says which sites give nothing"
       - alert: AggregatorNoCrawl
-        expr: time() - max(aggregator_site_last_crawl_timestamp_seconds) > 3 * 3600
+        # No crawl is due during QUIET_HOURS. After them, an hourly crontab may take an hour to start the first.
+        expr: >-
+          time() - max(aggregator_site_last_crawl_timestamp_seconds) > 3 * 3600
+          and max(aggregator_schedule_lag_seconds{task=~"crawl .+"}) > 3600
         for: 15m
         labels: {severity: page}
         annotations:

@@ -88,7 +88,7 @@ def test_a_finished_job_frees_its_slot() -> None:
     runner = FakeRunner(6)
     run_daemon(runner, "a", "b", "c", concurrency=1)
     assert runner.max_running == 1
-    assert set(runner.started_jobs) == {"a"}
+    assert runner.started_jobs[:4] == ["a", "b", "a", "b"]  # a job that is always first doesn't block the others
 
 
 def test_a_failed_job_is_delayed_and_the_others_run() -> None:

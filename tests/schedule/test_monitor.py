@@ -1,4 +1,4 @@
-"""If work stops, somebody hears of it, whatever the cause. Nobody is alarmed while all is well."""
+"""If work stops, somebody hears of it, whatever the cause. `test_lives.py` has whole lives under each scheduler."""
 
 import json
 import logging
@@ -17,10 +17,12 @@ from aggregator.operations.health.heartbeat import Heartbeat
 from aggregator.operations.health.scheduler_state import load_state, save_state
 from aggregator.schedule.monitor import BystanderMonitor, SchedulerMonitor, check_cron_work
 from aggregator.schedule.overdue import find_failing_jobs
+from aggregator.schedule.status import load_delivery_status
 from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.timing.plan import Plan
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import LeaseManager
+from aggregator.text.days import Clock
 from tests.support.cli import CliRunner
 from tests.support.waiting import WAIT_LIMIT_S
 from tests.support.webhooks import run_webhook_server
@@ -102,13 +104,7 @@ def only(prefix, result):
     ("outcome", "description"),
     [
         (only("", "never starts"), "no job has started"),
-        (only("", "breaks off"), "The scheduler's log has the errors"),
-        (only("crawl", "never starts"), "no crawl has finished"),
-        (only("crawl", "breaks off"), "no crawl has finished"),
-        (only("alerts", "never starts"), "the job alerts is due"),
-        (only("alerts", "fails"), "the job alerts has failed every time (no luck)"),
         (only("alerts", "breaks off"), "its process crashed"),
-        (only("health", "breaks off"), "the job health has failed every time"),
     ],
 )
 def test_work_that_stops_is_reported_once_and_so_is_its_return(room, outcome, description, caplog):
@@ -133,12 +129,6 @@ def test_work_that_never_began_is_reported_with_its_cause(room, command):
     assert "scheduled work has stopped: since 2026-11-23 06:00" in health.stderr
 
 
-@pytest.mark.parametrize("outcome", [only("crawl", "fails"), only("crawl quay", "breaks off"), only("digest", "fails")])
-def test_sites_that_are_down_and_single_jobs_that_fail_are_no_outage(room, outcome):
-    room.work(4, outcome)
-    assert room.messages() == []
-
-
 @pytest.mark.parametrize(("job", "result"), [("crawl quay", "breaks off"), ("digest", "fails")])
 def test_a_single_job_that_keeps_failing_is_a_finding_until_it_succeeds(room, job, result):
     def list_findings():
@@ -158,12 +148,6 @@ def test_a_schedule_that_cannot_be_computed_is_an_outage(room):
         room.monitor.check()
         room.sleep(minutes=15)
     assert "cannot find out which jobs are due" in room.messages()[0]["cause"]
-
-
-def test_quiet_hours_raise_no_alarm(room):
-    room.config = room.config.model_copy(update={"quiet_hours": "07-11", "jobs": {}})
-    room.work(6)
-    assert room.messages() == []
 
 
 def test_a_machine_that_has_slept_raises_no_alarm_while_it_works_off_its_backlog(room, command):
@@ -235,22 +219,6 @@ def test_one_line_of_a_crontab_notices_that_the_other_has_stopped(room):
     room.sleep(days=30)
     room.work(0.25, only("crawl", "never starts"), lambda: run_lines("job"))
     assert run_lines("job")[0].is_confirmed
-
-
-@pytest.mark.parametrize("minutes", [{"crawl": [0], "job": [30]}, {"crawl": [0], "job": range(0, 60, 5)}])
-def test_a_line_of_a_crontab_that_runs_only_every_hour_raises_no_alarm(room, minutes):
-    def list_current_lines():
-        return [part for part in minutes if datetime.now(UTC).minute in minutes[part]]
-
-    def outcome(job):
-        part = "crawl" if job.startswith("crawl") else "job"
-        return "ends" if part in list_current_lines() else "never starts"
-
-    def check():
-        for part in list_current_lines():
-            assert check_cron_work(room.config, part, lambda config: room.plan) is None
-
-    room.work(4, outcome, check)
 
 
 def test_a_project_without_a_site_that_can_be_loaded_has_an_outage(room):
@@ -344,3 +312,36 @@ def test_a_heartbeat_is_guarded_like_a_webhook_and_its_url_is_not_logged(
     assert len(hook.targets) == requests
     assert "HEARTBEAT_URL" in caplog.text
     assert "secret" not in caplog.text + repr(config)
+
+
+def test_the_log_names_the_jobs_that_are_left_out_once(room, caplog):
+    room.work(0.25)
+    assert caplog.text.count("JOBS leaves them out: newcomers, retention, compaction;") == 1
+
+
+def test_a_command_from_cron_says_that_its_heartbeat_is_refused(command, hook, monkeypatch):
+    hook.statuses = [404]
+    monkeypatch.setenv("AGGREGATOR_HEARTBEAT_URL", hook.url)
+    monkeypatch.setenv("AGGREGATOR_WEBHOOK_PRIVATE_HOSTS", hook.host)
+    monkeypatch.setenv("AGGREGATOR_JOBS", "{}")
+    monkeypatch.setattr("aggregator.cli.services.monitoring.HEARTBEAT_WAIT_S", WAIT_LIMIT_S)
+    result = command("job", "--due")
+    assert result.returncode == 0
+    assert "HEARTBEAT_URL" in result.stderr
+    assert "404" in result.stderr
+    assert "secret" not in result.stderr
+
+
+def test_health_has_no_complaint_between_two_runs_of_an_hourly_crontab(room, command):
+    room.work(0.1, check=lambda: check_cron_work(room.config, "job", lambda config: room.plan))
+    room.sleep(minutes=50)
+    assert "cron" not in command("health").stderr
+    assert load_delivery_status(room.index, room.config, Clock.of("UTC")).alerts.state == "ok"
+
+
+def test_time_that_passes_in_leaps_does_not_excuse_jobs_that_never_start(room):
+    room.work(0.25)
+    for _ in range(3):
+        room.sleep(hours=1)
+        room.monitor.check()
+    assert len(room.messages()) == 1

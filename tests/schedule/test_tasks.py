@@ -48,14 +48,15 @@ def test_the_error_for_an_unreachable_broker_hides_the_password(config: Config) 
         broker.waiting_jobs()
 
 
-def test_the_waiting_jobs_of_both_priorities_are_listed(config: Config, tmp_path: Path) -> None:
+def test_the_waiting_jobs_of_all_priorities_are_listed(config: Config, tmp_path: Path) -> None:
     with ExitStack() as stack:
         broker = Broker(with_broker(config, start_redis(stack, tmp_path).url))
         stack.callback(broker.app.close)
         assert broker.waiting_jobs() == set()
         broker.send(Job("crawl quill", NOON, is_hot=True))
         broker.send(Job("alerts", NOON))
-        assert broker.waiting_jobs() == {"crawl quill", "alerts"}
+        broker.send(Job("digest", NOON))
+        assert broker.waiting_jobs() == {"crawl quill", "alerts", "digest"}
 
 
 def test_a_task_is_acknowledged_late_and_outlives_its_job(config: Config) -> None:

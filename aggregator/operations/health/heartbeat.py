@@ -14,12 +14,15 @@ INTERVAL = timedelta(minutes=2)
 
 
 class Heartbeat:
-    """Sends each request from a thread of its own, so that a slow service delays nothing."""
+    """Sends each request from a thread of its own, so that a slow service delays nothing.
+
+    last_error: why the last request has failed, or an empty string if it has not.
+    """
 
     def __init__(self) -> None:
         self._thread: Thread | None = None
         self._sent_at: datetime | None = None
-        self._last_error = ""
+        self.last_error = ""
 
     def send_if_due(self, config: Config, now: datetime) -> None:
         """Start a request, unless there is no HEARTBEAT_URL, or the last one began less than INTERVAL ago."""
@@ -38,11 +41,11 @@ class Heartbeat:
         try:
             Sender(config).webhook_client.ping(config.heartbeat_url)
         except AggregatorError as error:
-            if str(error) != self._last_error:
+            if str(error) != self.last_error:
                 log.warning("HEARTBEAT_URL: %s; the jobs are not affected", error)
-            self._last_error = str(error)
+            self.last_error = str(error)
         else:
-            self._last_error = ""
+            self.last_error = ""
 
 
 def check_heartbeat_url(config: Config) -> None:

@@ -19,10 +19,12 @@ KEY = "state"
 START_MARGIN = timedelta(minutes=5)  # on top of CRAWL_LIMIT_S, for which a due job may wait for a free slot
 CONFIRM_AFTER = timedelta(minutes=15)  # a machine that has just woken needs less than this to finish its first jobs
 
+CRON_PATIENCE = timedelta(hours=2)  # a line of the crontab may be silent this long, because it may run only hourly
+
 
 @dataclass(frozen=True, slots=True)
 class Stall:
-    """Scheduled work is long overdue.
+    """Scheduled work is long overdue, or no site delivers news.
 
     since: when the work stopped. noticed: when a process first found that.
     description: what has stopped, the cause if it is known, and what to do.
@@ -43,7 +45,7 @@ class Stall:
 class SchedulerState:
     """What a scheduler last wrote about itself.
 
-    started: since when work has been scheduled. seen: when the entry was written.
+    started: since when work has been scheduled without a pause. seen: when the entry was written.
     next_due: when the next job was due at that time; None if there is no job.
     parts: when each part of the work, "crawl" or "job", was last looked after. Cron has a command for each.
     process: `run`, `serve --schedule` or `beat`; None for cron.
@@ -63,7 +65,12 @@ class SchedulerState:
         if self.next_due is None:
             return None
         since = max(self.seen, self.next_due)
-        return since if now - since > overdue_limit(config) else None
+        return since if now - since > self.patience(config) else None
+
+    def patience(self, config: Config) -> timedelta:
+        """Return how long a due job may have to wait under this kind of scheduler although all is well."""
+        limit = overdue_limit(config)
+        return limit if self.process else max(limit, CRON_PATIENCE)
 
 
 def overdue_limit(config: Config) -> timedelta:

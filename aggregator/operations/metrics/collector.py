@@ -19,6 +19,7 @@ from aggregator.index.base import MAX_BUCKETS, Index, ValueBucket
 from aggregator.operations.crawl_history import CrawlHistory, PipelineTimings, load_histories, load_timings
 from aggregator.operations.disks import nearest_existing
 from aggregator.operations.health.incident import Incident, load_incidents
+from aggregator.operations.health.scheduler_state import SchedulerState, load_state
 from aggregator.operations.metrics.lag import Lag
 from aggregator.query.nodes import Everything
 
@@ -80,6 +81,7 @@ class IndexCollector(Collector):
                 *_timing_metrics(load_timings(self._index)),
                 *_story_metrics(self._index.top_values(Everything(), "site", MAX_BUCKETS)),
                 _incident_metric(load_incidents(self._index)),
+                _outage_metric(load_state(self._index)),
                 *_schedule_metrics(self._lags(self._index, datetime.now(UTC))),
             ]
         except AggregatorError as error:
@@ -143,6 +145,11 @@ def _incident_metric(incidents: Iterable[Incident]) -> Metric:
         if incident.is_open:
             gauge.add_metric([incident.site, incident.cause], 1)
     return gauge
+
+
+def _outage_metric(state: SchedulerState | None) -> Metric:
+    has_stopped = bool(state and state.stall and state.stall.is_confirmed)
+    return GaugeMetricFamily("aggregator_work_stopped", "Whether scheduled work has stopped.", value=float(has_stopped))
 
 
 def _schedule_metrics(lags: Iterable[Lag]) -> Iterator[Metric]:

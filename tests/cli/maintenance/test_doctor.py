@@ -1,3 +1,4 @@
+import json
 from collections import namedtuple
 from datetime import UTC, datetime
 from pathlib import Path
@@ -131,3 +132,17 @@ def test_a_rebuild_of_the_full_text_index_is_only_a_warning(run: CliRunner, monk
     result = run("doctor")
     assert result.returncode == 0
     assert parse_checks(result.stdout)["quality"].startswith("warn")
+
+
+@pytest.mark.parametrize(
+    ("jobs", "expected"),
+    [
+        ('{"digest": "0 7-23 * * *", "newcomers": ""}', "leaves them out: alerts, health, retention, compaction;"),
+        (json.dumps(dict.fromkeys(("alerts", "digest", "newcomers", "health", "retention", "compaction"), "")), "ok"),
+    ],
+)
+def test_jobs_that_are_off_only_because_they_are_left_out_are_named(
+    run: CliRunner, monkeypatch: pytest.MonkeyPatch, jobs: str, expected: str
+) -> None:
+    monkeypatch.setenv("AGGREGATOR_JOBS", jobs)
+    assert expected in " ".join(parse_checks(run("doctor").stdout)["schedule"].split())

@@ -209,3 +209,22 @@ def test_leases_and_the_queue_are_read_only_if_a_job_is_due(config, index, clock
     idle_kinds = set(kinds)
     assert plan.due(index, NOON + timedelta(hours=1))
     assert set(kinds) - idle_kinds == {LEASE_KIND, queue.KIND}
+
+
+def test_alerts_and_health_checks_go_before_crawls(config: Config, index: Index, clock: FakeClock) -> None:
+    config = config.model_copy(update={"jobs": {"digest": "1h", "health": "1h", "alerts": "1h"}})
+    plan = Plan(config, {"a": "5m"})
+    for job in ("crawl a", "digest", "health", "alerts"):
+        record_run(index, job, clock)
+    due_jobs = plan.due(index, NOON + timedelta(hours=2))
+    assert [job.name for job in due_jobs] == ["alerts", "health", "crawl a", "digest"]
+
+
+@pytest.mark.parametrize(("hours_later", "due_after_h"), [(0.75, 0.5), (1, 3), (2.9, 3), (3.5, 3), (14, 3)])
+def test_an_overdue_crawl_waits_for_the_end_of_the_quiet_hours(
+    config: Config, index: Index, clock: FakeClock, hours_later: float, due_after_h: float
+) -> None:
+    plan = Plan(config.model_copy(update={"quiet_hours": "13-15"}), {"a": "30m"})
+    record_run(index, "crawl a", clock)
+    (job,) = plan.jobs(index, NOON + timedelta(hours=hours_later))
+    assert job.due == NOON + timedelta(hours=due_after_h)
