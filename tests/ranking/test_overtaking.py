@@ -51,6 +51,9 @@ def test_news_that_has_changed_overtakes_a_headline(shown: str, later: str) -> N
         ("is calling off her winter tour", "cancels winter tour"),
         ("hosts the awards show", "pulled off the awards show in style"),
         ("has knee surgery and leaves the winter tour", "cancels winter tour for knee surgery"),
+        ("sketch removed from a video service", "sketch pulled from a video service"),
+        ("announces the end of her radio show", "radio show cancelled"),
+        ("quarrels with her co-star", "is pregnant"),
         ("celebrates her birthday", "birthday harbour boat parade is cancelled"),
         ("announces a winter tour", "thanks the crew after cancelling winter tour"),
         ("sued by a roofer over slates", "refuses to settle with roofer"),
@@ -67,7 +70,9 @@ def test_other_words_and_side_matters_overtake_nothing(shown: str, later: str) -
     assert not is_overtaken(make_story(shown), later)
 
 
-@pytest.mark.parametrize(("shown", "news"), [("was loved by all", "dies at 70"), ("on her tour", "cancels her tour")])
+@pytest.mark.parametrize(
+    ("shown", "news"), [("was loved by all", "dies at 70"), ("announces her tour", "cancels her tour")]
+)
 def test_news_that_was_known_when_the_headline_was_written_overtakes_nothing(shown: str, news: str) -> None:
     story = make_story(shown)
     assert is_overtaken(story, news)
