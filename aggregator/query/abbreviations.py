@@ -1,6 +1,6 @@
 """Finds the other way to write a name that has an abbreviation: "St Orlane" is "Saint Orlane", and the reverse."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import permutations
 from pathlib import Path
 
@@ -8,8 +8,8 @@ from aggregator.query.analysis import normalize_word
 from aggregator.text.wordlists import read_sections
 
 _SECTIONS = read_sections(Path(__file__).parent / "data" / "abbreviations.txt")
-_BEFORE_NAME = dict(pair for line in _SECTIONS["before a name"] for pair in permutations(line.split()))
-_AFTER_NAME = dict(pair for line in _SECTIONS["after a name"] for pair in permutations(line.split()))
+_BEFORE_NAME = dict(pair for line in _SECTIONS["before a name"] for pair in permutations(line.split(), 2))
+_AFTER_NAME = dict(pair for line in _SECTIONS["after a name"] for pair in permutations(line.split(), 2))
 
 
 def respell_with_neighbour(typed: Sequence[str], position: int) -> list[str]:
@@ -33,3 +33,8 @@ def respell_phrase(terms: Sequence[str]) -> list[str]:
         if before and word in _AFTER_NAME:
             spellings.append(" ".join((*before, _AFTER_NAME[word], *after)))
     return spellings
+
+
+def list_words_with_other_form(terms: Iterable[str]) -> set[str]:
+    """Those of the normalised words that are an abbreviation, or have one."""
+    return {word for word in terms if word in _BEFORE_NAME or word in _AFTER_NAME}

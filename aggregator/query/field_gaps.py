@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from aggregator.query.fields import FIELD_ALIASES, PERSON_FIELDS, TEXT_FIELDS, Lookup
 from aggregator.query.names import MAX_NAME_WORDS
 from aggregator.query.states import STATES
+from aggregator.text.languages import english_name
 from aggregator.text.named_times import ANYWHERE, IN_OPTION
 from aggregator.text.periods import is_time_expression
 
@@ -17,6 +18,7 @@ _DAY_FIELDS = ("date", "when")  # ordinary words before a day: "Release date: Ju
 _TIME_FIELDS = ("since", "after", "before", "until", "published", "pubdate", *_DAY_FIELDS)
 _NEVER_WORDS = ("intitle", "intext", "lang")
 _ENDS_OF_TITLES = ("who", "people")  # as in "Doctor Who: …"
+_WORDS_AMONG_CODES = ("he", "hi", "it", "no")  # as in "Body language: it is over"
 # Phrases are matched only to skip them. The value is not consumed, because it may contain the next field.
 _GAP = re.compile(
     r'"[^"]*"|(?i:(?:before and|before &|ever) after):'
@@ -24,7 +26,6 @@ _GAP = re.compile(
 )
 _ISO_TIME = re.compile(r"[<>]?=?(?:\d{4}-\d\d?(?:-\d\d?(?:t[\d:.+z-]+)?)?|now[+-]\d+[mhdw])")
 _DAY_IN_FIGURES = re.compile(r"\d\d?[/.]\d\d?(?:[/.]\d{2,4})?")
-_LANGUAGE_CODE = re.compile(r"[a-z]{2}")
 _RANGE = re.compile(r"[\[{][^\]}]+ to [^\]}]+[\]}]")
 
 
@@ -90,7 +91,11 @@ def _recognizer(field: str, lookup: Lookup) -> Callable[[str], object] | None:
         "site": lookup.is_site,
         "cites": lookup.outlet,
         "author": lookup.authors,
-        "language": _LANGUAGE_CODE.fullmatch,
+        "language": _is_language_code,
         "is": STATES.__contains__,
     }
     return recognizers.get(field)
+
+
+def _is_language_code(text: str) -> bool:
+    return english_name(text) != text and text not in _WORDS_AMONG_CODES

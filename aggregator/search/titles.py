@@ -8,6 +8,7 @@ from typing import Literal
 from aggregator.index import Index, Search
 from aggregator.index.highlight import END, START, highlight
 from aggregator.model import Story
+from aggregator.query.abbreviations import list_words_with_other_form
 from aggregator.query.analysis import stems, words
 from aggregator.query.nodes import Phrase
 from aggregator.query.spellings import MAX_PHRASE_WORDS
@@ -33,6 +34,9 @@ def find_phrase(index: Index, text: str) -> PrintedPhrase | None:
         return None
     phrase = Phrase(text, field="title", is_exact=True)
     hits = index.search(Search(phrase, "newest", COMPARED_HEADLINES)).hits
+    # A title narrows the search. Headlines with only the other form, such as "Saint" for "St", must not cause that.
+    as_typed = list_words_with_other_form(term.text for term in words(text))
+    hits = tuple(hit for hit in hits if as_typed.issubset(term.text for term in words(hit.story.title)))
     uses = Counter(_classify_use(hit.story, phrase) for hit in hits)
     if not hits or (len(words(text)) == 1 and uses["words"] > uses["name"]):
         return None

@@ -55,6 +55,8 @@ def test_a_space_after_the_colon_changes_nothing(typed: str, meant: str) -> None
         "The morning after: what she said",
         "Before and after: 2020",
         "Release date: June 5",
+        "Body language: it is over",
+        "Body language: is it over",
         "Doctor Who: Zora Quill returns",
         'ferry "since: 2026-11-05"',
     ],

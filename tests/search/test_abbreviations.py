@@ -7,6 +7,7 @@ import pytest
 from aggregator.index import Index
 from aggregator.query.parser import parse
 from aggregator.search.lookup import build_lookup
+from aggregator.search.titles import find_phrase
 from aggregator.watch.queries import parse_watch_query
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER
@@ -45,3 +46,8 @@ def test_both_forms_match_beside_the_same_word(index: Index, query: str, expecte
     interpreted = parse_watch_query(query, lambda: GAZETTEER, lookup, day(2)).node
     assert {story.id for story in index.scan(interpreted)} == set(expected.split())
     assert {story.id for story in index.scan(parse(query).node)} == set(expected.split())
+
+
+def test_a_headline_with_the_other_form_does_not_narrow_a_search_to_a_title(index: Index) -> None:
+    assert find_phrase(index, "mt ober")
+    assert find_phrase(index, "mount ober") is None
