@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from hashlib import blake2b
+from typing import Literal
 
 from aggregator.clusters.citations import group_citations
 from aggregator.clusters.coverage import Coverage, TimelineEntry
@@ -19,6 +20,7 @@ from aggregator.ranking.headline import clarity, find_overtaken, is_teaser
 from aggregator.ranking.reversals import find_reversals
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import has_wording, stems
+from aggregator.watch.follow_ups import has_new_words, states_first
 from aggregator.watch.rewrites import find_rewrite, news_time
 
 REPORT = "report:"  # the key prefix of a new headline. It is recognised by its story, unless that was rewritten.
@@ -28,6 +30,8 @@ OPENING_CHARS = LEAD_CHARS
 MAX_COMPARED_STORIES = 20
 TEASER_CLARITY = -1
 STATEMENT_LABELS = ("denial", "on_record")
+# Why a headline is worth an update although it may be a repeat: see `follow_ups.py`.
+FollowUp = Literal["first statement", "new words"]
 _CHANGE_PHRASES = {
     "removed": "took its story down",
     "retracted": "retracted its story",
@@ -41,6 +45,7 @@ class Fact:
 
     at: when we first saw a headline or statement. quote: only for a denial or an on-the-record statement.
     is_edit: whether the outlet put the sentence or the headline into a story that we already had.
+    follow_up: set for a headline that only a lenient rule takes for news. It is never urgent by itself.
     """
 
     key: str
@@ -49,6 +54,7 @@ class Fact:
     quote: CreditedQuote | None = None
     at: datetime | None = None
     is_edit: bool = False
+    follow_up: FollowUp | None = None
 
     @property
     def is_headline(self) -> bool:
@@ -100,16 +106,23 @@ def headline_fact(story: Story, outlet: str) -> Fact:
     return Fact(f"{REPORT}{news_key(story)}", text, story.id, at=at, is_edit=at != story.first_seen)
 
 
-def extract_facts(coverage: Coverage, stories: Mapping[str, Story]) -> tuple[Fact, ...]:
-    """Denials first, then statements, new headlines, and corrections and removals. stories: by id."""
+def extract_facts(
+    coverage: Coverage, stories: Mapping[str, Story], *, with_new_words: bool = False
+) -> tuple[Fact, ...]:
+    """Denials first, then statements, new headlines, corrections and removals, and follow-ups. stories: by id.
+
+    with_new_words: include the follow-ups that only have new words, for somebody who watches this event.
+    """
     facts = sorted(_statements(stories), key=lambda fact: not fact.key.startswith("denial:"))
     originals = [entry for entry in coverage.timeline if not stories[entry.story].duplicate_of]
     facts += _new_headlines(originals, stories)
     for entry in coverage.timeline:
         facts += _changes(entry, stories[entry.story])
+    facts.sort(key=lambda fact: (fact.follow_up is not None, fact.follow_up == "new words"))
     first_by_key: dict[str, Fact] = {}
     for fact in facts:
-        first_by_key.setdefault(fact.key, fact)
+        if with_new_words or fact.follow_up != "new words":
+            first_by_key.setdefault(fact.key, fact)
     return tuple(first_by_key.values())
 
 
@@ -155,6 +168,7 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
 
     That is a reversal, a major happening, or new words from an outlet that has sources of its own or follows up its own
     story. Unless it does both, half of the words must be new, because each report picks other details of the same news.
+    Any other headline may still be a follow-up.
     """
     entries = [entry for entry in timeline if not entry.copy_of and not stories[entry.story].is_withdrawn]
     overtaken = find_overtaken([entry.title for entry in entries])
@@ -171,11 +185,26 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
         has_own_news = (has_sources or follows_itself) and _says_more(story.title, known_words, min_share)
         has_own_news = has_own_news and not _announces_again(story, earlier)
         is_new = has_own_news or entry is reversal or not happenings <= known_happenings or _takes_back(story, earlier)
-        if earlier and is_new and story.revision == current.revision and clarity(story.title) > TEASER_CLARITY:
-            yield headline_fact(current, entry.name)
+        if earlier and story.revision == current.revision:
+            if is_new and _is_clear(story):
+                yield headline_fact(current, entry.name)
+            elif follow_up := _classify_follow_up(story, earlier, known_words):
+                yield replace(headline_fact(current, entry.name), follow_up=follow_up)
         known_words |= _news_words(story)
         known_happenings |= happenings
         earlier.append(story)
+
+
+def _is_clear(story: Story) -> bool:
+    return clarity(story.title) > TEASER_CLARITY
+
+
+def _classify_follow_up(story: Story, earlier: Sequence[Story], known_words: set[str]) -> FollowUp | None:
+    first, *others = earlier
+    readable = [first, *(other for other in others if not is_teaser(other.title))]  # a later teaser is not sent
+    if _is_clear(story) and states_first(story, readable):
+        return "first statement"
+    return "new words" if has_new_words(story, known_words) else None
 
 
 def _news_words(story: Story) -> set[str]:

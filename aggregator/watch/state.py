@@ -47,6 +47,7 @@ class WatchState:
     """holder, until: the claim. health: the failing channels. states: the fingerprints of the checked clusters.
 
     morning: for the pace "urgent", the last morning whose daily message was composed or had nothing to report.
+    follow_ups_after: only headlines seen after this time are sent as follow-ups; see `upgrade.py`.
     """
 
     holder: str = ""
@@ -54,6 +55,7 @@ class WatchState:
     health: tuple[ChannelFailure, ...] = ()
     states: Mapping[str, str] = field(default_factory=dict)
     morning: datetime | None = None
+    follow_ups_after: datetime | None = None
 
     def failure_of(self, channel: str) -> ChannelFailure | None:
         return next((failure for failure in self.health if failure.channel == channel), None)

@@ -1,0 +1,116 @@
+"""A watch sends the fact after its rumour, and the follow-ups of an event to whoever watches that event."""
+
+import pytest
+
+from aggregator.model import Story
+from aggregator.store.entries import update_entry
+from aggregator.watch.events import fingerprint_stories
+from aggregator.watch.store import ALERT_KIND
+from tests.support.digests import with_evidence
+from tests.support.durations import HOUR
+from tests.support.newsroom import NOON, ODALYS
+from tests.support.overnight import make_report
+from tests.support.watches import Subscriber, make_outlet_story, store_as_event
+
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
+
+OF_PERSON = "title:merrowick"
+MORNING = 20  # hours after noon
+
+
+def make_story(words: str, hours: float = 0, site: str = "") -> Story:
+    """Return a story that has only a headline and a summary, by default from an outlet of its own."""
+    title = f"{ODALYS.name} {words}"
+    story = make_report(
+        site or f"site{hours * 10:.0f}", title, NOON + hours * HOUR, slug=f"at{hours}", body=f"{title}."
+    )
+    return with_evidence(story, "denial", title) if "denies" in words else story
+
+
+FIRST = make_story("opens a bakery at the harbour")
+LOAVES = make_story("sells ninety loaves at the bakery", 1)
+OVEN = make_story("borrows an oven for the bakery", 3)
+WARES = ("warm rolls", "plum tarts", "dark rye", "salt pretzels", "lemon buns")
+OF_EVENT = f"cluster:{FIRST.id}"
+
+
+def check(subscriber: Subscriber, hours: float, *event: Story) -> list[str]:
+    """Store the stories as one event, check the watches, and return the headlines that were sent."""
+    count = len(subscriber.messages())
+    store_as_event(subscriber.index, *event)
+    assert not subscriber.check(NOON + hours * HOUR).faults
+    alerts = [alert for message in subscriber.messages()[count:] for alert in message["alerts"]]
+    return [link["title"] for alert in alerts for link in alert["headlines"] or [alert]]
+
+
+@pytest.mark.parametrize(
+    ("before", "fact"),
+    [
+        ("sparks engagement rumours with a ring", "is engaged to a brewer"),
+        ("denies that she is engaged to a brewer", "is engaged to a brewer"),
+        ("goes sailing amid divorce talk", "files for divorce from her brewer"),
+        ("laughs at death rumours", "dies at 70 in her harbour home"),
+    ],
+)
+def test_a_fact_is_sent_once_after_its_rumour(subscriber: Subscriber, before: str, fact: str) -> None:
+    subscriber.watch(query=OF_PERSON)
+    event = [make_story(before), make_story(fact, 2), make_story(fact, 4)]
+    assert check(subscriber, 1, *event[:1]) == [event[0].title]
+    assert check(subscriber, 3, *event[:2]) == [event[1].title]
+    assert check(subscriber, 5, *event) == []
+
+
+def test_a_death_is_no_news_after_a_tribute(subscriber: Subscriber) -> None:
+    subscriber.watch(query=OF_PERSON)
+    tribute = make_story("is mourned by the harbour after her death")
+    check(subscriber, 1, tribute)
+    assert check(subscriber, 3, tribute, make_story("dies at 70 in her harbour home", 2)) == []
+
+
+def test_a_split_after_its_rumour_is_urgent_and_listed_once(subscriber: Subscriber) -> None:
+    subscriber.watch(query=OF_PERSON, pace="urgent")
+    rumour, fact = make_story("sparks divorce rumours"), make_story("files for divorce from her brewer", MORNING + 1)
+    check(subscriber, MORNING, rumour)
+    assert check(subscriber, MORNING + 2, rumour, fact) == [fact.title]
+    assert subscriber.messages()[-1]["alerts"][0]["urgency"] == "split"
+
+
+@pytest.mark.parametrize(
+    ("query", "is_sent"),
+    [(OF_EVENT, True), (f"{OF_EVENT} -site:dock", True), (OF_PERSON, False), (f"{OF_EVENT} OR {OF_PERSON}", False)],
+)
+def test_two_new_words_are_enough_only_for_a_watch_of_the_event(
+    subscriber: Subscriber, query: str, is_sent: bool
+) -> None:
+    subscriber.watch(query=query)
+    check(subscriber, 0, FIRST)
+    assert check(subscriber, 2, FIRST, LOAVES) == [LOAVES.title] * is_sent
+    assert check(subscriber, 4, FIRST, LOAVES, OVEN) == [OVEN.title] * is_sent
+
+
+def test_one_new_word_is_no_follow_up(subscriber: Subscriber) -> None:
+    subscriber.watch(query=OF_EVENT)
+    check(subscriber, 0, FIRST)
+    assert check(subscriber, 2, FIRST, make_story("opens a small bakery", 1)) == []
+
+
+def test_follow_ups_wait_for_the_morning_even_in_a_spike(subscriber: Subscriber) -> None:
+    subscriber.index.put([make_outlet_story("dock", NOON - 100 * HOUR, slug=f"other{number}") for number in range(8)])
+    subscriber.watch(query=OF_EVENT, pace="urgent", since=NOON + HOUR / 2)
+    later = [make_story(f"bakery sells {word}", 1 + number / 10) for number, word in enumerate(WARES)]
+    assert check(subscriber, 2, FIRST, *later) == []
+    assert check(subscriber, MORNING, FIRST, *later) == [story.title for story in later]
+
+
+@pytest.mark.parametrize("is_checked_in_between", [False, True])
+def test_an_upgrade_sends_only_the_follow_ups_that_the_earlier_release_had_not_checked(
+    subscriber: Subscriber, is_checked_in_between: bool
+) -> None:
+    subscriber.watch(query=OF_EVENT)
+    check(subscriber, 0, FIRST)
+    store_as_event(subscriber.index, FIRST, LOAVES)
+    fingerprint = fingerprint_stories(subscriber.index.get([FIRST.id, LOAVES.id]))
+    update_entry(subscriber.index, ALERT_KIND, "harbour", lambda _: {"states": {FIRST.id: fingerprint}})
+    if is_checked_in_between:
+        assert check(subscriber, 2.5, FIRST, LOAVES) == []
+    assert check(subscriber, 4, FIRST, LOAVES, OVEN) == [OVEN.title]
