@@ -97,6 +97,7 @@ nav:
       - query-reference.md
       - people-reference.md
       - limits.md
+      - metrics.md
       - web-reference.md
       - api-reference.md
       - sites-reference.md
@@ -118,6 +119,7 @@ nav:
       - internals/indexes.md
       - internals/pages.md
       - internals/server.md
+      - internals/scheduler.md
       - why.md
       - internals/assumptions.md
       - benchmarks.md
