@@ -26,7 +26,7 @@ CONSEQUENCES = frozenset({"not asked", "refuses programs", PAUSED})  # reasons t
 WITHOUT_LINKS = ("silent", "rejected")  # the sources of such a site can be read, but list none of its stories
 STATUS_TEXTS: Final[Mapping[SiteStatus, str]] = {
     "works": "works",
-    "headlines": "blocks crawlers{since}: headlines only",
+    "headlines": "gives headlines only{since}",
     "refuses": "blocks crawlers{since}",
     "silent": "lists no stories{since}",
     "rejected": "lists only links that its spec rejects{since}",
@@ -191,7 +191,7 @@ def _failure_status(reasons: set[str], default: SiteStatus) -> SiteStatus:
 
 
 def format_status(status: SiteStatus, since: datetime | None, now: datetime, zone: ZoneInfo) -> str:
-    """The words that follow the name of the site, such as "blocks crawlers since Tuesday: headlines only"."""
+    """The words that follow the name of the site, such as "gives headlines only since Tuesday"."""
     suffix = f" since {_format_since(since.astimezone(zone), now.astimezone(zone))}" if since else ""
     return STATUS_TEXTS[status].format(since=suffix)
 

@@ -56,7 +56,9 @@ def _format_heading(status: SiteStatus) -> str:
         return WHOLE
     if status == "quarantined":  # the heading must not blame the site
         return f"{NOTHING}, because a pipeline failed on the pages"
-    cause = STATUS_TEXTS[status].format(since="").removesuffix(f": {HEADLINES}")
+    if status == "headlines":  # the site may block crawlers, or its pages may have no text
+        return f"{HEADLINES}, because the pages could not be read"
+    cause = STATUS_TEXTS[status].format(since="")
     return f"{site_yield(status)}, because the site {cause}"
 
 

@@ -247,7 +247,7 @@ class SiteChecker:
             story = self.result.story = await asyncio.to_thread(self._extract_story, self._page_from_entry(link))
         except AggregatorError:
             return False
-        self.result.findings.append(Finding("story", f"headlines only, because its pages are blocked ({reason})"))
+        self.result.findings.append(Finding("story", f"headlines only, because the page could not be read ({reason})"))
         self.result.findings.extend(_check_field(story, name, self._zone) for name in FIELDS if name != "body")
         return True
 

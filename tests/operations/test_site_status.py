@@ -68,9 +68,7 @@ def test_the_status_follows_from_the_crawl_counts(counts: CrawlCounts, expected:
 )
 def test_the_start_time_is_formatted_relative_to_now(days: int, expected: str) -> None:
     since = NOON - timedelta(days=days)
-    assert (
-        format_status("headlines", since, NOON, ZoneInfo("UTC")) == f"blocks crawlers since {expected}: headlines only"
-    )
+    assert format_status("headlines", since, NOON, ZoneInfo("UTC")) == f"gives headlines only since {expected}"
 
 
 def test_every_failing_status_has_advice() -> None:

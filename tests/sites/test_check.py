@@ -7,9 +7,10 @@ import pytest
 
 from aggregator.demo.outlets import DemoOutlets
 from aggregator.errors import BadInput
-from aggregator.sites.check import Finding, SiteCheck
+from aggregator.sites.check import Finding, SiteCheck, explain_error
 from aggregator.sites.inspection import inspect_site
 from aggregator.sites.spec import generate_spider
+from aggregator.spiders.support.visit import PageUnavailable
 from tests.support.forbidden_targets import FORBIDDEN_FILE_URL, FORBIDDEN_PORT
 from tests.support.hostile_server import HostileServer
 from tests.support.mock_blog import Post, publish
@@ -95,7 +96,7 @@ def test_a_site_that_blocks_its_pages_works_with_headlines_unless_it_sends_a_cha
         blocked, challenged = check_in_subprocess(specs, blocking.address, challenging.address)
     assert blocked.is_good is True
     assert blocked.has_headlines_only is True
-    assert Finding("story", "headlines only, because its pages are blocked (http 403)") in blocked.findings
+    assert Finding("story", "headlines only, because the page could not be read (http 403)") in blocked.findings
     assert not challenged.is_good
     assert "bot challenge" in get_problems(challenged)["story"]
 
@@ -202,3 +203,7 @@ def test_a_check_passes_without_authors_but_not_without_a_date_feed_or_story() -
     assert not SiteCheck("site", [Finding("published", "", "missing")], story).is_good
     assert not SiteCheck("site", [Finding("feed https://example.com/feed", "", "http 404")], story).is_good
     assert not SiteCheck("site", []).is_good
+
+
+def test_a_failed_tls_connection_is_explained_by_the_certificate() -> None:
+    assert "certificate" in explain_error(PageUnavailable("tls"))

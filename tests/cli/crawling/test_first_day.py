@@ -19,7 +19,7 @@ SPEC = (
 SUMMARY = """
 4 sites: 1 with whole stories, 1 with headlines only, 2 with nothing
 whole stories: whole
-headlines only, because the site blocks crawlers: walled (http 403)
+headlines only, because the pages could not be read: walled (http 403)
   > no action needed: the headlines from their feeds are stored, and the pages will be retried
 nothing, because the site blocks crawlers: shut (http 402)
   > ask them for access, or disable them: `aggregator sites disable shut`
@@ -75,7 +75,7 @@ def test_all_commands_agree_on_the_sites_and_a_disabled_site_is_left_alone(newsr
 
     crawl = newsroom.run("crawl")
     assert crawl.stderr.endswith(SUMMARY)
-    assert "] walled: headlines only, because the site blocks crawlers (http 403); 2 new\n" in crawl.stderr
+    assert "] walled: headlines only, because the pages could not be read (http 403); 2 new\n" in crawl.stderr
     assert newsroom.run("health").stderr.endswith(SUMMARY)
     assert f"warn sites      {SUMMARY.splitlines()[1]}; run `aggregator health`" in newsroom.run("doctor").stdout
 

@@ -208,7 +208,7 @@ def test_pages_that_suddenly_have_no_text_open_a_layout_incident(index: Index) -
 def test_a_site_that_starts_to_block_crawlers_is_listed_for_two_days(index: Index) -> None:
     record_crawls(index, HEALTHY, CrawlCounts(sources=1, discovered=2, fetched=2, headlines=Counter({"http 403": 2})))
     (line,) = failing(index, (), NOW, ZoneInfo("UTC"))
-    assert line == "quaystreet blocks crawlers since 12:00: headlines only (http 403)"
+    assert line == "quaystreet gives headlines only since 12:00 (http 403)"
     record_crawls(
         index, CrawlCounts(sources=1, discovered=2, fetched=2, headlines=Counter({"http 403": 2})), until=NOW + 3 * DAY
     )
