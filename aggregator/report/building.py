@@ -256,7 +256,8 @@ class _SectionBuilder:
             search = replace(search, after=page.next)
 
     def _list_story(self, story: Story, is_in_headline: bool) -> ReportStory:
-        label = None if story.is_withdrawn else show_label(story)
+        evidence = None if story.is_withdrawn else story.evidence
+        shown = show_label(story) if evidence else None
         return ReportStory(
             at=self._local_time(story),
             outlet=self.outlet(story.site),
@@ -264,8 +265,9 @@ class _SectionBuilder:
             url=join_url("", story.url),
             authors=sanitize(", ".join(story.authors)),
             is_in_headline=is_in_headline,
-            label=label.heading if label else "",
-            sentence=sanitize(label.sentence) if label else "",
+            label=evidence.heading if evidence else "",
+            sentence=sanitize(evidence.sentence) if evidence else "",
+            shown_heading=shown.heading if shown else "",
             withdrawal=next(story_marks(story), "") if story.is_withdrawn else "",
         )
 

@@ -93,7 +93,8 @@ class ReportStory:
     """A story that names a person.
 
     is_in_headline: the headline names them, and not only the text.
-    label, sentence: its label as readers see it, or empty. withdrawal: "removed", "retracted" or empty.
+    label, sentence: its evidence; empty if it has none. withdrawal: "removed", "retracted" or empty.
+    shown_heading: the label as readers see it; empty if they see neither the label nor the sentence.
     """
 
     at: datetime
@@ -105,6 +106,7 @@ class ReportStory:
     label: str = ""
     sentence: str = ""
     withdrawal: str = ""
+    shown_heading: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -88,9 +88,10 @@ def _stories(report: CoverageReport) -> Rows:
     for person in report.people:
         for story in person.story_list:
             headline = f"[{story.withdrawal.capitalize()}] {story.headline}" if story.withdrawal else story.headline
+            sentence = story.sentence if story.shown_heading else ""
             yield (
                 *(person.name, "headline" if story.is_in_headline else "text only", story.at.date(), story.outlet),
-                *(Link(headline, story.url), story.authors, story.label, story.sentence),
+                *(Link(headline, story.url), story.authors, story.shown_heading, sentence),
             )
         if (omitted := person.totals.stories - len(person.story_list)) > 0:
             yield (

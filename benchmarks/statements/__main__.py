@@ -20,7 +20,7 @@ INSTRUCTIONS = """# Judgements to grade
 Each file has up to {size} cases of one judgement, drawn with the seed {seed} from all of its cases. Under "Shown"
 is what the reader sees. The text below it may be cut off. Grade each case as true, arguable or false.
 
-The stories are from these sets of the labelled data. Those that the set `labels` grades are left out.
+The stories are from these sets of the labelled data. No label that the set `labels` grades is drawn.
 """
 
 

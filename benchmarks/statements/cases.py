@@ -10,21 +10,22 @@ from zoneinfo import ZoneInfo
 from aggregator.cli.terminal.formatting import format_shown_label
 from aggregator.clusters.citations import denial_of
 from aggregator.clusters.coverage import Coverage, analyse_coverage
+from aggregator.clusters.denials import denies
 from aggregator.clusters.shown_labels import show_label
+from aggregator.digest.edition import UPDATE_HEADINGS
 from aggregator.digest.outlets import outlet_name
-from aggregator.digest.updates import update_edition
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Story
 from aggregator.people.describe import describe_identity
 from aggregator.people.facts import is_listed
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.events import group_by_event
+from aggregator.ranking.overtaking import find_overtaking
 from aggregator.search.analytics.trending import DEFAULT_PAST, MIN_SHOWN_STORIES, find_trending
 from aggregator.search.sites import load_outlets
 from aggregator.search.threads import get_thread
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
-from aggregator.watch.digests import DigestService
 from aggregator.web.html.tree import OutletBranch, credit_tree
 from aggregator.web.views.person_facts import REPORT_AGE, build_profile
 from benchmarks.statements.news import IndexedNews
@@ -35,7 +36,7 @@ CREDIT_CHARS = 200  # on each side of a credit
 MAX_EVENT_STORIES = 25
 MAX_TRENDING = 10
 DAY = timedelta(days=1)
-DIGEST_TIME = time(6, tzinfo=UTC)
+MORNING = time(6, tzinfo=UTC)
 ENTRY_JUDGEMENTS = {"credits": "credits", "cites": "cites-directly"}  # by the first word of an entry's reason
 
 
@@ -50,22 +51,22 @@ class Case:
 
 def find_cases(news: IndexedNews) -> Iterator[Case]:
     """Yield all cases of a set, always in the same order."""
-    for id, stories in group_by_event(news.stories).items():
-        if len(stories) > 1:
-            yield from _timeline_cases(analyse_coverage(id, stories, load_outlets()), stories)
-            yield from _event_denial_cases(stories)
+    events = {id: stories for id, stories in group_by_event(news.stories).items() if len(stories) > 1}
+    for id, stories in events.items():
+        yield from _timeline_cases(analyse_coverage(id, stories, load_outlets()), stories)
+        yield from _event_denial_cases(stories)
     if news.source.is_for_events_only:
         return
+    for stories in events.values():
+        yield from _later_report_cases(stories)
     for story in news.stories:
         yield from _story_cases(story)
     yield from _thread_cases(news)
     yield from _person_cases(news)
     if news.source.has_daily_news:
-        first, last = (datetime.combine(news.stories[place].time.date(), DIGEST_TIME) for place in (0, -1))
-        for days in range(1, (last - first).days + 1):
-            yield from _later_report_cases(news, first + days * DAY)
-            if days * DAY > DEFAULT_PAST:
-                yield from _trending_cases(news, first + days * DAY)
+        first, last = (datetime.combine(news.stories[place].time.date(), MORNING) for place in (0, -1))
+        for days in range(DEFAULT_PAST.days + 1, (last - first).days + 1):
+            yield from _trending_cases(news, first + days * DAY)
 
 
 def _describe(story: Story, chars: int = STORY_CHARS) -> str:
@@ -181,18 +182,20 @@ def _person_cases(news: IndexedNews) -> Iterator[Case]:
             yield Case("recent-report", shown, _describe(by_id[report.story], OPENING_CHARS))
 
 
-def _later_report_cases(news: IndexedNews, now: datetime) -> Iterator[Case]:
-    """Yield the later reports in the digest that is sent at this time."""
-    service = DigestService(news.index, news.config, now, news.gazetteer)
-    edition = update_edition(news.index, service.get_digest(now.date() - DAY, None, force=True).edition, now)
-    for item in (*edition.events, *edition.also, *edition.since_midnight):
-        for update in item.updates:
-            if update.what != "overtaken":
-                continue
-            earlier, later = news.index.get([update.overtakes, update.story])
-            if earlier and later:
-                shown = f"{earlier.title}\n\n{update.text_below(earlier.title)}"
-                yield Case("later-report", shown, _describe_all([earlier, later]))
+def _later_report_cases(stories: Sequence[Story]) -> Iterator[Case]:
+    """Yield each later report of an event once, below the first headline that it overtakes.
+
+    They are too rare in real digests, so every story counts as a headline that a digest may have shown.
+    """
+    standing = [story for story in stories if not story.promotion and not story.duplicate_of]
+    seen = set()
+    for earlier in standing[:MAX_EVENT_STORIES]:
+        later = find_overtaking(earlier, standing, earlier.time)
+        if later is None or later.id in seen or denies(later, earlier):  # a denial has a heading of its own
+            continue
+        seen.add(later.id)
+        shown = f"{earlier.title}\n\n{UPDATE_HEADINGS['overtaken']}: “{later.title}” ({outlet_name(later)})"
+        yield Case("later-report", shown, _describe_all([earlier, later]))
 
 
 def _trending_cases(news: IndexedNews, now: datetime) -> Iterator[Case]:

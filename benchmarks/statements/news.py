@@ -26,7 +26,7 @@ class NewsSet:
     """The stories of one folder of the labelled data, or those of one part of it.
 
     since: the first day, in ISO 8601.
-    has_daily_news: it has enough stories a day for digests. is_for_events_only: no case of one story is drawn from it.
+    has_daily_news: it has enough stories a day for trends. is_for_events_only: it gives only timelines and denials.
     """
 
     folder: str
@@ -49,7 +49,7 @@ NEWS_SETS = {
     "whole2018": NewsSet("year", "whole texts of gossip outlets, 2017.", "whole2018"),
     "outlets": NewsSet(
         "outlets",
-        "whole texts of several outlets on the same days. Only the judgements of events are drawn from it.",
+        "whole texts of several outlets on the same days. Only timelines and denials in events are drawn from it.",
         is_for_events_only=True,
     ),
 }
@@ -70,7 +70,7 @@ class IndexedNews:
 def open_news(name: str, folder: Path) -> Iterator[IndexedNews]:
     """Open the index of a set in this folder, after filling it if it is empty."""
     source = NEWS_SETS[name]
-    config = Config.load().model_copy(update={"digest_dir": folder / "digests", "timezone": "UTC"})
+    config = Config.load()
     with closing(open_index(f"embedded:{folder / 'index'}")) as index:
         if not index.counts().stories:
             _fill(index, _read_rows(source), ReadPipeline.of(config))

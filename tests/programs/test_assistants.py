@@ -173,6 +173,7 @@ def test_a_label_comes_only_with_its_sentence_and_an_event_lists_its_evidence(de
     async def check(client: Any) -> None:
         (story, *_) = (await client.call_tool("search", {"query": "is:denied"})).structured_content["stories"]
         assert story["quoted"]["label"] == "denial"
+        assert story["quoted"]["shown_heading"] == "Denial reported"
         assert story["quoted"]["sentence"]
         event = (await client.call_tool("event", {"id": story["event"]})).structured_content
         assert "denial" in {item["label"] for item in event["quoted"]["evidence"]}

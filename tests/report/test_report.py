@@ -1,8 +1,10 @@
 """The coverage report, on every backend and in every format."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import UTC, datetime
 from io import BytesIO
+from pathlib import Path
 from typing import Any
 from zipfile import ZipFile
 from zoneinfo import ZoneInfo
@@ -12,8 +14,8 @@ from lxml import html
 from openpyxl import load_workbook
 
 from aggregator.errors import BadInput
-from aggregator.index import Index, Search
-from aggregator.model import Claim, Evidence, Story
+from aggregator.index import Index, Search, open_index
+from aggregator.model import Claim, Evidence, Span, Story
 from aggregator.query.nodes import Between, Exact, all_of
 from aggregator.report import CoverageReport, build_report, building, parse_report_period, report_mail, report_workbook
 from aggregator.report.periods import close_period, previous_period
@@ -100,6 +102,24 @@ def test_threads_events_and_denials_quote_an_outlet(report: CoverageReport) -> N
         ("Denial reported", DENIAL, "The Quay")
     ]
     assert zora.statement_stories == 2
+
+
+def test_a_report_shows_only_the_reliable_forms_of_labels(tmp_path: Path) -> None:
+    far_down = Span(900, 930)
+    denial = {"evidence": Evidence("denial", DENIAL), "main_claim": Claim("denied", "none", denial=far_down)}
+    source = {
+        "evidence": Evidence("unnamed_source", "So says a source."),
+        "main_claim": Claim("rumour", "insider", evidence=far_down),
+    }
+    stories = [make_event_story("a", LAWSUIT_TITLE, 9, **denial), make_event_story("b", HOSTILE, 11, **source)]
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        index.load(stories)
+        index.refresh()
+        report = build_report(index, GAZETTEER, ["zora-quill"], WEEK, CLOCK, with_stories=True)
+    assert [(item.heading, item.is_red) for item in report.people[0].statements] == [("Also reported", False)]
+    assert [story.label for story in report.people[0].story_list] == ["Unnamed source", "Denial reported"]
+    rows = load_workbook(BytesIO(report_workbook(report)))["Stories"].iter_rows(min_row=2, values_only=True)
+    assert [row[-2:] for row in rows] == [(None, None), ("Also reported", DENIAL)]
 
 
 def test_events_are_counted_beyond_the_limit_of_an_aggregation(
