@@ -3,6 +3,7 @@
 import inspect
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields
+from typing import Any
 
 from aggregator.errors import BadSetting
 from aggregator.pipeline.spec_checks import TEXTS, check_interval
@@ -64,7 +65,7 @@ def load_spiders(modules: Sequence[str]) -> dict[str, type]:
 
 def _describe(name: str, spider: type, modules: Sequence[str]) -> Spec:
     """Return the spec of a spider class. modules: the entries of SPIDER_MODULES."""
-    attributes = {}
+    attributes: dict[str, Any] = {}
     for field in fields(Spec):
         if not hasattr(spider, field.name):
             continue
