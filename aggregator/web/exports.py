@@ -40,7 +40,7 @@ def export_search(form: ExportFormat, params: Annotated[SearchParams, Query()], 
     if form == "jsonl":
         body = "".join(f"{jsonlines.dump(to_dict(story))}\n" for story in stories).encode()
     else:
-        rows = [COLUMNS, *(_row(story, context) for story in stories)]
+        rows = [COLUMNS, *((*_row(story, context), *_label_cells(story, form)) for story in stories)]
         body = build_workbook(rows)[0] if form == "xlsx" else _to_csv(rows)
     filename = quote(f"{params.q[:60].strip() or 'stories'}.{form}")
     headers = {"Content-Disposition": f"attachment; filename=\"stories.{form}\"; filename*=UTF-8''{filename}"}
@@ -58,9 +58,14 @@ def _row(story: StorySummary, context: AppContext) -> tuple[str | date, ...]:
         story.language or "",
         " ".join(excerpt.text for excerpt in story.excerpts),
         story.cluster or "",
-        EVIDENCE_HEADINGS[story.label] if story.label else "",
-        story.sentence or "",
     )
+
+
+def _label_cells(story: StorySummary, form: ExportFormat) -> tuple[str, str]:
+    """People read a workbook, so it has the labels of the pages. Programs read CSV, which has the stored ones."""
+    if form == "xlsx":
+        return (story.shown_heading, story.sentence or "") if story.shown_heading else ("", "")
+    return EVIDENCE_HEADINGS[story.label] if story.label else "", story.sentence or ""
 
 
 def _local_time(story: StorySummary, context: AppContext) -> date | None:

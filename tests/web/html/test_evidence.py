@@ -7,6 +7,7 @@ from dataclasses import replace
 
 import pytest
 from lxml.html import HtmlElement
+from openpyxl import load_workbook
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
@@ -177,12 +178,15 @@ def test_an_unreliable_label_is_on_no_page_but_programs_and_filters_keep_it(inde
         page = get_page(client, path)
         assert (len(page.cssselect("article")), list_quotations(page)) == (1, []), path
     assert "On the record" not in client.get("/feeds/search.atom").text
+    assert "On the record" in client.get("/search.csv").text
+    sheet = load_workbook(io.BytesIO(client.get("/search.xlsx").content)).worksheets[0]
+    assert not any(cell.value for cell in sheet[2][-2:])
 
 
 def test_a_denial_far_down_is_quoted_under_a_plain_heading(index: Index) -> None:
     client = store_label(index, Claim("denied", "none", denial=Span(900, 950)), Evidence("denial", DENIAL))
     (story,) = get_json(client, "/search")["stories"]
-    for path in ("/", "/search", f"/stories/{story['id']}", f"/clusters/{story['cluster']}"):
+    for path in ("/", "/search", f"/stories/{story['id']}", f"/clusters/{story['cluster']}", DIGEST_PATH):
         page = get_page(client, path)
         assert list_quotations(page) == [("Also reported", QUOTED_DENIAL[1], "quay")], path
         assert not page.cssselect(".denial"), path
