@@ -47,6 +47,11 @@ class CrawlSummary:
         reasons = {name: _limit_reasons(getattr(counts, name)) for name in REASONS}
         return cls(at, nonzero, **reasons)
 
+    @property
+    def has_made_requests(self) -> bool:
+        """Whether the crawl shows anything about its site. One that was stopped at once doesn't."""
+        return bool(self.counts.get("fetched") or self.counts.get("sources") or self.failed or self.discovery_failed)
+
 
 @dataclass(frozen=True, slots=True)
 class CrawlHistory:

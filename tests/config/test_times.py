@@ -100,3 +100,18 @@ def test_the_next_run_and_the_end_of_quiet_hours_are_never_past_in_the_repeated_
         now = midnight + timedelta(minutes=minutes)
         assert Recurrence.parse(cron).next_after(now, ZoneInfo(zone)) > now
         assert QuietHours.parse("23-01:30").postpone(now, ZoneInfo(zone)) >= now
+
+
+@pytest.mark.parametrize(
+    ("hours", "now", "end"),
+    [
+        ("01-06", "2026-11-24T00:30+01:00", "2026-11-23T06:00+01:00"),
+        ("01-06", "2026-11-24T03:00+01:00", "2026-11-24T06:00+01:00"),
+        ("23:30-06", "2026-11-24T12:00+01:00", "2026-11-24T06:00+01:00"),
+        ("23:30-06", "2026-11-24T23:45+01:00", "2026-11-25T06:00+01:00"),
+        ("01-02:30", "2026-03-29T03:10+02:00", "2026-03-29T03:10+02:00"),  # half past two is skipped
+    ],
+)
+def test_the_latest_end_of_the_quiet_hours_is_ahead_only_while_they_last(hours: str, now: str, end: str) -> None:
+    latest_end = QuietHours.parse(hours).latest_end(datetime.fromisoformat(now), ZoneInfo("Europe/Berlin"))
+    assert latest_end == datetime.fromisoformat(end)

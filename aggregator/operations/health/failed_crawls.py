@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import takewhile
 from typing import NamedTuple
@@ -39,8 +40,12 @@ def find_failed_crawls(
     sites: the enabled sites.
     limit: a site keeps failing if two of its failures in a row are further apart than this. One is never enough.
     """
-    histories = [history for history in histories if history.site in sites]
+    histories = [_without_idle_crawls(history) for history in histories if history.site in sites]
     return _find_failing_pipeline(histories, sites, limit) or _find_failing_sites(histories, sites, limit)
+
+
+def _without_idle_crawls(history: CrawlHistory) -> CrawlHistory:
+    return replace(history, recent=tuple(crawl for crawl in history.recent if crawl.has_made_requests))
 
 
 def _find_failing_pipeline(

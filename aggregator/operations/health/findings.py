@@ -75,7 +75,7 @@ def check_quality(
 
 def check_crawls(history: CrawlHistory) -> Iterator[HealthFinding]:
     """Find blocking by robots.txt, bad certificates and failing sources in the latest crawls of a site."""
-    crawls = [crawl for crawl in history.recent if _made_requests(crawl)]
+    crawls = [crawl for crawl in history.recent if crawl.has_made_requests]
     yield from _check_blocked(history.site, "robots", crawls, "robots", "robots.txt forbids")
     yield from _check_blocked(history.site, "certificate", crawls, "tls", "TLS verification failed for")
     yield from _check_all_sources(history.site, crawls[-FAILED_CRAWLS:])
@@ -159,10 +159,6 @@ def _failed_share(crawl: CrawlSummary, reason: str) -> float | None:
     # If a site's only feed is blocked, there are no other requests.
     has_enough = requests >= MIN_REQUESTS or failures[reason] == requests
     return failures[reason] / requests if requests and has_enough else None
-
-
-def _made_requests(crawl: CrawlSummary) -> bool:
-    return bool(crawl.counts.get("fetched") or crawl.counts.get("sources") or crawl.failed or crawl.discovery_failed)
 
 
 def _format_duration(duration: timedelta) -> str:

@@ -1,0 +1,67 @@
+"""Whether no site delivers follows from the latest crawls. `tests/schedule/test_lives.py` has the usual cases."""
+
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from aggregator.index import Index, open_index
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.crawl_history import load_histories, record_crawl, record_replay
+from aggregator.operations.health.failed_crawls import find_failed_crawls
+from tests.support.clock import NOON
+
+WORKS = CrawlCounts(sources=1, discovered=1, fetched=1, new=1)
+FAILS = CrawlCounts(discovery_failed=Counter(dns=1))
+QUARANTINED = CrawlCounts(sources=1, discovered=1, fetched=1, quarantined=1)
+STOPPED_AT_ONCE = CrawlCounts(discovered=4)
+
+
+@pytest.fixture
+def crawls(tmp_path: Path) -> Iterator[Index]:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        yield index
+
+
+def record(index: Index, site: str, counts_by_minute: dict[int, CrawlCounts]) -> None:
+    for minute, counts in counts_by_minute.items():
+        record_crawl(index, site, counts, NOON + timedelta(minutes=minute))
+
+
+def has_stopped(index: Index, *sites: str) -> bool:
+    return find_failed_crawls(load_histories(index), sites, timedelta(minutes=20)) is not None
+
+
+def test_a_crawl_that_made_no_request_is_no_success(crawls: Index) -> None:
+    record(crawls, "quay", {0: WORKS, 30: FAILS, 60: FAILS, 90: STOPPED_AT_ONCE})
+    assert has_stopped(crawls, "quay")
+
+
+def test_failures_may_last_longer_than_the_history_of_a_site_that_is_crawled_every_minute(crawls: Index) -> None:
+    record(crawls, "quay", dict.fromkeys(range(30), FAILS))
+    assert has_stopped(crawls, "quay")
+
+
+def test_sites_that_have_long_been_dead_say_nothing_about_the_last_one(crawls: Index) -> None:
+    dead_sites = ("glimmer", "tattle", "velvet")
+    for site in dead_sites:
+        record(crawls, site, {0: FAILS, 60: FAILS, 120: FAILS})
+    record(crawls, "quay", {30: WORKS, 70: FAILS})
+    assert not has_stopped(crawls, *dead_sites, "quay")
+    record(crawls, "quay", {130: FAILS})
+    assert has_stopped(crawls, *dead_sites, "quay")
+
+
+def test_a_site_that_is_no_longer_enabled_is_not_counted(crawls: Index) -> None:
+    record(crawls, "quay", {0: FAILS, 60: FAILS})
+    assert not has_stopped(crawls, "tattle")
+
+
+def test_a_replay_of_the_quarantine_ends_the_failure(crawls: Index) -> None:
+    record(crawls, "quay", {0: QUARANTINED, 60: QUARANTINED})
+    assert has_stopped(crawls, "quay")
+    record_replay(crawls, {"quay": WORKS}, NOON + timedelta(hours=2))
+    assert not has_stopped(crawls, "quay")
