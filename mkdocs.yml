@@ -116,6 +116,7 @@ nav:
       - internals/backups.md
       - internals/grouping.md
       - internals/ranking.md
+      - internals/messages.md
       - internals/indexes.md
       - internals/pages.md
       - internals/server.md
