@@ -30,7 +30,7 @@ DIGEST_PATH = f"/digests/{NOON:%Y-%m-%d}"
 
 
 ON_RECORD = make_evidence_story(
-    "quay", 2, Claim("confirmed", "own_word"), Evidence("on_record", "“It is sold,” Merrowick said.")
+    "quay", 2, Claim("confirmed", "own_word"), Evidence("on_record", "“It is all sold,” Merrowick said.")
 )
 
 
