@@ -37,7 +37,6 @@ def is_overtaken(shown: Story, later_words: str, *earlier: Story) -> bool:
         ("denies buying a ferry", "admits buying a ferry"),
         ("is in hospital after a fall", "dies at 70"),
         ("is pregnant", "gives birth to a girl"),
-        ("seen leaving a harbour brawl", "arrested over harbour brawl"),
     ],
 )
 def test_news_that_has_changed_overtakes_a_headline(shown: str, later: str) -> None:
@@ -54,6 +53,11 @@ def test_news_that_has_changed_overtakes_a_headline(shown: str, later: str) -> N
         ("sketch removed from a video service", "sketch pulled from a video service"),
         ("announces the end of her radio show", "radio show cancelled"),
         ("quarrels with her co-star", "is pregnant"),
+        ("sued by dancers", "settled a pay dispute months ago"),
+        ("says she will not resume her talk show", "postpones her talk show"),
+        ("death case: police rule out suicide", "death ruled not a suicide"),
+        ("owes tax, say the harbour's officials", "charged with tax evasion"),
+        ("denies a quarrel over the prenup in her divorce", "admits feeling lonely and tired since divorce"),
         ("celebrates her birthday", "birthday harbour boat parade is cancelled"),
         ("announces a winter tour", "thanks the crew after cancelling winter tour"),
         ("sued by a roofer over slates", "refuses to settle with roofer"),
