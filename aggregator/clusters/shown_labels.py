@@ -13,18 +13,12 @@ from aggregator.text.wordlists import read_sections
 PLAIN_HEADING = "Also reported"  # of a denial that may answer something other than the headline
 MAX_DENIAL_START = 500  # characters of the body; about its first three sentences
 MAX_SOURCE_START = 700  # characters of the body; a source that is quoted later often speaks of another matter
+MIN_LOWER_CASE_WORDS = 3  # of a quotation; the title of a film or a song has fewer
 
 _ACCUSATIONS = read_sections(Path(__file__).with_name("data") / "allegations.txt")
 _ACCUSATION = re.compile(rf"\b(?:{'|'.join(_ACCUSATIONS['accusations'] + _ACCUSATIONS['crimes'])})\b", re.IGNORECASE)
-# The start of a quotation of at least four words. Shorter ones are often titles.
-_QUOTATION = re.compile(
-    r"""
-    (?<!\w) ["“'‘] (?!\d)                     # an opening mark, and not the apostrophe of '90s
-    (?: [^\s"“”]* [^\s"“”'’] \s+ ){3}        # three words, none of which ends the quotation
-    [^\s"“”]
-    """,
-    re.VERBOSE,
-)
+_QUOTATION = re.compile(r"""["“][^"“”]+["”]|(?<!\w)['‘](?!s\b|\d)\S.*?['’](?!\w)""")
+_LOWER_CASE_WORD = re.compile(r"""(?:^.|\s)[a-z]""")
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,8 +58,13 @@ def _is_reliable(evidence: Evidence, start: int) -> bool:
         case "unnamed_source":
             return start <= MAX_SOURCE_START
         case "on_record":  # to call a headline "on the record" tells its reader nothing
-            return evidence.field == "body" and bool(_QUOTATION.search(evidence.sentence))
+            return evidence.field == "body" and _quotes_speech(evidence.sentence)
         case "allegation":
             return bool(_ACCUSATION.search(evidence.sentence))
         case _:
             return True
+
+
+def _quotes_speech(sentence: str) -> bool:
+    quotations = _QUOTATION.findall(sentence)
+    return any(len(_LOWER_CASE_WORD.findall(quotation)) >= MIN_LOWER_CASE_WORDS for quotation in quotations)

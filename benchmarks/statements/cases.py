@@ -92,7 +92,7 @@ def _story_cases(story: Story) -> Iterator[Case]:
         if person.role == "about":
             yield case("main-subject", f"{person.name}: main subject")
         elif person.id not in in_headline:
-            yield case("passing-mention", f"In a search for {person.name}: Passing mention")
+            yield case("passing-mention", f"In a search for {person.name}: Mentioned in the text")
     for happening in story.happenings:
         yield case("topics", f"Topic: {HAPPENINGS[happening].topic}")
     if story.promotion:

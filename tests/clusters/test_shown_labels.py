@@ -34,6 +34,8 @@ def make_labelled(title: str, body: str = FILLER, id: str = "a") -> Story:
         ("Ida Umber Is Engaged", "Ida Umber said that she is engaged and 'it's a dream come true'.", "On the record"),
         ("Ida Umber Is Engaged", 'Ida Umber said that she is engaged to the "Tin Boat" star Otto Vane.', None),
         ("Ida Umber Is Engaged", "Ida Umber said that she's engaged to her '90s co-star from the harbour.", None),
+        ("Ida Umber Is Engaged", "Ida Umber said that she is engaged to her “Man in a Tin Boat” co-star.", None),
+        ("Ida Umber Is Engaged", "Ida Umber said that she is engaged to Vane 's son 'cause he is so kind.", None),
         ("Ida Umber Says She Is “Happier Than Ever Before”", FILLER, None),
         ("Ida Umber Sues Otto Vane", FILLER, "Allegation"),
         ("Otto Vane Murdered His Gardener", FILLER, "Allegation"),

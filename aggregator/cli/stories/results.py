@@ -112,7 +112,7 @@ def highlight_matches(text: str, style: str = "") -> Text:
 
 def _hit_lines(hit: Hit, outlet: str, clock: Clock, is_mention: bool) -> Iterator[Text]:
     story = hit.story
-    yield _metadata_line(story, outlet, clock).append(" · passing mention" if is_mention else "", "not dim bold")
+    yield _metadata_line(story, outlet, clock).append(" · mentioned in the text" if is_mention else "", "not dim bold")
     if story.people:
         yield _people_line(story)
     for excerpt in hit.excerpts:

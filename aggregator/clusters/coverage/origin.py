@@ -201,7 +201,7 @@ def _tied_origin(reports: Sequence[OutletReport]) -> Origin:
     names = list(dict.fromkeys(report.name for report in reports))
     if len(names) > MAX_NAMED_OUTLETS:
         names[MAX_NAMED_OUTLETS:] = [f"{len(names) - MAX_NAMED_OUTLETS} more"]
-    problem = "published in the same minute" if reports[0].time.is_exact else "give no time of publication"
+    problem = "published within a minute" if reports[0].time.is_exact else "give no time of publication"
     return Origin(f"{UNCLEAR}{join_names(names)} {problem}", rivals=tuple(report.id for report in reports))
 
 

@@ -160,6 +160,7 @@ def _merge_credits(outlet: str, credits: Sequence[Attribution], story: Story, pu
             for credit in credits
         ),
         is_platform=outlet_kind == "platform",
+        is_news_outlet=any(publishers.reports_news(outlet, credit) for credit in credits),
     )
 
 

@@ -19,6 +19,7 @@ class OutletCredit:
     stance: what the story says became of the credited claim. For programs; never shown to readers.
     leads: it is a news outlet, and is credited for the news itself, not for background.
     is_platform: it is a place where people post, such as Instagram.
+    is_news_outlet: it reports news, unlike a streaming service or a talk show, which a story may name as its subject.
     """
 
     outlet: str
@@ -27,6 +28,7 @@ class OutletCredit:
     stance: Stance | None = None
     leads: bool = True
     is_platform: bool = False
+    is_news_outlet: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +89,11 @@ class Origin:
     earliest: str | None = None
     is_established: bool = False
 
+    @property
+    def shown_reason(self) -> str:
+        """The reason as readers see it. Empty if it names no outlet as the origin or the earliest."""
+        return self.reason if self.name or self.earliest else ""
+
 
 @dataclass(frozen=True, slots=True)
 class GraphNode:
@@ -126,7 +133,7 @@ class Coverage:
 
     @property
     def origin_note(self) -> str:
-        """The origin's reason, unless it only orders one outlet's stories, or contradicts the order of the timeline."""
+        """The origin's shown reason, unless it only orders one outlet's stories, or contradicts the timeline."""
         if self.origin.rivals and len({entry.outlet for entry in self.timeline}) == 1:
             return ""
-        return self.origin.reason if self.origin.earliest in (None, self.timeline[0].story) else ""
+        return self.origin.shown_reason if self.origin.earliest in (None, self.timeline[0].story) else ""

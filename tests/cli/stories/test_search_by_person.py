@@ -40,9 +40,9 @@ def test_json_lines_keep_the_date_order_on_a_terminal(run: CliRunner, terminal: 
 
 def test_a_mention_says_so_with_its_sentence(run: CliRunner, name: str) -> None:
     mention, own, _ = run("search", "--celebrity", name).stdout.split("\n\n")
-    assert "passing mention" in mention
+    assert "mentioned in the text" in mention
     assert f"\n    {SENTENCE}\n" in mention
-    assert "passing mention" not in own
+    assert "mentioned in the text" not in own
 
 
 def test_about_leaves_out_mentions(run: CliRunner, name: str) -> None:

@@ -96,7 +96,7 @@ def test_an_excerpt_repeats_and_an_update_follows_if_it_adds_something(outlets: 
     coverage = analyse_coverage("c", [first, *copies], outlets)
     assert [entry.role for entry in coverage.timeline] == ["undecided", "repeats", "repeats", "follows"]
     assert [entry.reason for entry in coverage.timeline[1:]] == [
-        "has the same text as People",
+        "shares text with People",
         "is an excerpt of People",
         "shares text with People",
     ]
@@ -113,7 +113,7 @@ def test_circular_and_dangling_duplicate_links_are_handled(outlets: Outlets) -> 
     ]
     coverage = analyse_coverage("c", ring, outlets)
     assert [entry.role for entry in coverage.timeline] == ["repeats"] * 3
-    assert "has the same text as a story outside this event" in {entry.reason for entry in coverage.timeline}
+    assert "shares text with a story outside this event" in {entry.reason for entry in coverage.timeline}
 
 
 def test_each_new_credit_is_reported_once(outlets: Outlets) -> None:

@@ -167,7 +167,8 @@ def test_a_story_more_than_a_day_before_the_others_is_not_the_earliest(find_orig
 def test_stories_published_in_the_same_minute_leave_the_origin_unclear(find_origin: FindOrigin) -> None:
     origin = find_origin(*(make_dated_story(f"z{number}", 0) for number in range(9)))
     assert origin.reason.startswith(UNCLEAR)
-    assert origin.reason.endswith(" and 5 more published in the same minute")
+    assert origin.reason.endswith(" and 5 more published within a minute")
+    assert origin.shown_reason == ""
     assert len(origin.rivals) == 9
 
 

@@ -70,6 +70,7 @@ def test_only_a_news_outlet_is_first(outlets: Outlets, id: str, name: str, kind:
     credits = (make_credit(id, name, kind=kind, cue="according to"),)
     stories = [make_report(f"site{n}/a", n, attributions=credits) for n in range(3)]
     assert analyse_coverage("c", stories, outlets).origin.name == (name if is_first else None)
+    assert last_verdict(outlets, *stories)[1] == (f"credits {name}" if is_first else "")
 
 
 def test_the_on_air_news_outlets_are_in_the_table_of_outlets(outlets: Outlets) -> None:

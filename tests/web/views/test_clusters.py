@@ -95,7 +95,7 @@ def test_the_cluster_page_has_a_timeline_with_nested_duplicates_and_an_outlet_tr
     assert get_text(first.cssselect("h3")[0]) == FIRST.title
     assert get_text(second.cssselect("h3")[0]) == SECOND.title
     assert get_text(second.cssselect("details summary")[0]) == "1 duplicate: echo"
-    assert "has the same text as gab" in get_text(second.cssselect("details li")[0])
+    assert "shares text with gab" in get_text(second.cssselect("details li")[0])
     (tree,) = page.cssselect(".tree")
     assert get_text(tree) == "tattle gab echo"
     assert get_text(tree.cssselect("ul ul ul")[-1]) == "echo"
@@ -120,10 +120,10 @@ def test_a_branch_of_forty_outlets_is_partly_collapsed(index: Index) -> None:
     ("hour", "credited", "sentence"),
     [
         (12, ("Velvet",), "Velvet had it first; tattle and gab credit it."),
-        (10, (), "It is not clear who had it first: gab and tattle published in the same minute."),
+        (10, (), "2 stories at 2 outlets"),
     ],
 )
-def test_the_page_explains_an_uncrawled_or_unclear_origin(
+def test_the_page_explains_an_uncrawled_origin_and_says_nothing_of_an_unclear_one(
     index: Index, hour: int, credited: tuple[str, ...], sentence: str
 ) -> None:
     add_stories(index, [make_crediting_story("tattle", FIRST.title, WEDDING, 10, *credited)])
