@@ -125,7 +125,7 @@ def test_a_credited_outlet_can_be_first_without_being_crawled(index: Index) -> N
 def test_simultaneous_reports_leave_the_first_outlet_undecided(index: Index) -> None:
     store_as_event(index, make_outlet_story("quay"), make_outlet_story("port"))
     (event,) = compose_events(index)
-    assert event.broke.startswith("It is not clear who had it first: ")
+    assert event.broke == ""
 
 
 def test_an_event_with_a_single_outlet_has_no_first_report(index: Index) -> None:

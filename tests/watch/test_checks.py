@@ -219,7 +219,7 @@ def test_credits_between_outlets_are_not_an_update(subscriber: Subscriber) -> No
         subscriber.index, make_outlet_story("quay", **undated), make_outlet_story("port", NOON + MINUTE, **undated)
     )
     subscriber.check()
-    assert "is not clear" in subscriber.messages()[0]["alerts"][0]["broke"]
+    assert subscriber.messages()[0]["alerts"][0]["broke"] == ""
     crediting_stories = [
         make_outlet_story(site, NOON + HOUR, attributions=make_credits("quay")) for site in ("pier", "dock", "mole")
     ]

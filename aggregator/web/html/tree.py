@@ -61,7 +61,8 @@ def _find_parents(coverage: Coverage) -> dict[str, str]:
     for entry in coverage.timeline:
         if entry.role == "broke":
             continue
-        credits = sorted(entry.credits, key=lambda credit: (credit.is_platform, not credit.leads))
+        shown = [credit for credit in entry.credits if credit.is_news_outlet or credit.is_platform]
+        credits = sorted(shown, key=lambda credit: (credit.is_platform, not credit.leads))
         candidates = [first_story_of.get(credit.outlet, f"outlet:{credit.outlet}") for credit in credits]
         if entry.copy_of in outlet_of and outlet_of[entry.copy_of] != entry.outlet:
             candidates.insert(0, entry.copy_of)

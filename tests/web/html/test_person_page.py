@@ -62,7 +62,7 @@ def test_a_person_whom_no_headline_names_has_stories_with_the_sentence_that_does
     assert [get_text(heading) for heading in page.cssselect(".columns > div > h2")] == ["Named in the text"]
     assert list_headlines(page) == ["Tavian Brightwater shows his new coats"]
     assert get_text(page.cssselect("article .excerpt")[0]) == SENTENCE
-    assert get_text(page.cssselect("article .mention")[0]) == "Passing mention"
+    assert get_text(page.cssselect("article .mention")[0]) == "Mentioned in the text"
 
 
 def test_an_event_with_a_headline_is_not_repeated_among_those_that_only_name_the_person(index: Index) -> None:

@@ -44,7 +44,7 @@ def client(index: Index) -> TestClient:
 def test_a_mention_comes_last_says_so_and_is_hidden_by_one_click(client: TestClient, query: str) -> None:
     page = get_page(client, f"/search?{query}")
     assert list_headlines(page) == OWN_FIRST
-    assert list(map(get_text, page.cssselect(".mention, .mention + .excerpt"))) == ["Passing mention", SENTENCE]
+    assert list(map(get_text, page.cssselect(".mention, .mention + .excerpt"))) == ["Mentioned in the text", SENTENCE]
     (link,) = page.xpath("//a[.='Hide passing mentions']/@href")
     assert list_headlines(get_page(client, link)) == [OWN_STORY.title]
 

@@ -89,9 +89,9 @@ def test_the_id_of_a_story_resolves_to_its_cluster(wedding_client: TestClient) -
 def test_the_cluster_page_has_a_timeline_with_nested_duplicates_and_an_outlet_tree(wedding_client: TestClient) -> None:
     page = get_page(wedding_client, f"/clusters/{FIRST.id}")
     assert "3 stories at 3 outlets in 4 hours" in get_text(page.cssselect(".heading .muted")[0])
-    assert "tattle had it first" in get_text(page.cssselect(".note")[0])
+    assert "gab credits tattle" in get_text(page.cssselect(".note")[0])
     first, second = page.cssselect(".timeline > li")
-    assert first.get("class") == "first"
+    assert first.get("class") is None  # one credit is too little to call it first
     assert get_text(first.cssselect("h3")[0]) == FIRST.title
     assert get_text(second.cssselect("h3")[0]) == SECOND.title
     assert get_text(second.cssselect("details summary")[0]) == "1 duplicate: echo"
@@ -99,7 +99,7 @@ def test_the_cluster_page_has_a_timeline_with_nested_duplicates_and_an_outlet_tr
     (tree,) = page.cssselect(".tree")
     assert get_text(tree) == "tattle gab echo"
     assert get_text(tree.cssselect("ul ul ul")[-1]) == "echo"
-    assert get_text(tree.cssselect("b")[0]) == "tattle"  # who had it first
+    assert not tree.cssselect("b")
     rows = [element.get("href").removeprefix("#") for element in tree.cssselect("a")]
     assert rows == [element.get("id") for element in (first, second)]
 
@@ -155,11 +155,7 @@ def test_a_story_links_to_its_cluster(wedding_client: TestClient) -> None:
 
 def test_search_results_show_how_many_other_outlets_cover_the_event(wedding_client: TestClient) -> None:
     page = get_page(wedding_client, "/search?q=lighthouse")
-    (link,) = page.cssselect(".byline > a:not(.ours)")
-    assert link.get("href") == f"/clusters/{FIRST.id}#timeline"
-    assert get_text(link) == f"+2 outlets: {get_text(page.cssselect('article h2')[0])}"
-    links = get_page(wedding_client, "/search?q=lighthouse&stories=true").cssselect(".byline > a:not(.ours)")
-    assert sorted(map(get_text, links)) == sorted(f"+2 outlets: {story.title}" for story in (FIRST, SECOND))
+    assert get_text(page.cssselect(".byline .outlets")[-1]) == "2 other outlets cover this event"
 
 
 def test_a_cluster_is_cached_between_requests(
