@@ -108,9 +108,14 @@ def test_only_a_reader_with_the_password_gets_the_news(
     assert is_stopped_by_nginx(visitor.get(path, headers={"Authorization": "Bearer wrong"}))
 
 
-@pytest.mark.parametrize("path", ["/", "/metrics", "/sign-in", "/digests", "/pictures/1"])
+@pytest.mark.parametrize("path", ["/", "/sign-in", "/digests", "/pictures/1"])
 def test_other_pages_need_the_password_too(visitor: httpx2.Client, path: str) -> None:
     assert is_stopped_by_nginx(visitor.get(path))
+
+
+@pytest.mark.parametrize("path", ["/metrics", "/healthz", "/readyz"])
+def test_not_even_a_reader_gets_the_endpoints_for_monitoring(reader: httpx2.Client, path: str) -> None:
+    assert reader.get(path).status_code == 403
 
 
 def test_a_feed_links_to_the_public_address(installation: Installation, reader: httpx2.Client) -> None:
