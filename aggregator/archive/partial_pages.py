@@ -9,7 +9,9 @@ TAIL_BYTES = 4096  # in which the end of the document is looked for; scripts and
 _DOCUMENT_END = re.compile(rb"</(?:body|html)\s*>", re.IGNORECASE)
 _FIRST_CHUNK = re.compile(rb"[0-9a-f]+(?:;.*)?\r\n", re.IGNORECASE)
 _LAST_CHUNK = re.compile(rb"(?:^|\n)0+(?:;.*)?\r?(?:\n|$)")
-_CONTAINER_TAG = re.compile(rb"<(/?)(?:article|div|main)[\s>]", re.IGNORECASE)  # their end tags are not optional
+# The end tags of these elements are not optional.
+_STORY_TAG = re.compile(rb"<(/?)(?:article|main)[\s>]", re.IGNORECASE)
+_CONTAINER_TAG = re.compile(rb"<(/?)(?:article|div|main)[\s>]", re.IGNORECASE)
 
 
 def is_partial(transferred: bytes, body: bytes, headers: Mapping[str, str], max_bytes: int) -> bool:
@@ -26,9 +28,15 @@ def is_partial(transferred: bytes, body: bytes, headers: Mapping[str, str], max_
         except zlib.error:
             return is_whole is False
         is_whole = inflater.eof or len(body) == max_bytes  # the pipeline deals with a page that is too large
-    if is_whole or _DOCUMENT_END.search(body[-TAIL_BYTES:]):
+    if _DOCUMENT_END.search(body[-TAIL_BYTES:]):
         return False
-    return is_whole is False or _breaks_off(body)
+    if is_whole is False:
+        return True
+    ends_mid_text = not body.rstrip().endswith(b">")  # or in the middle of a tag
+    has_open_story = _has_open_element(body, _STORY_TAG) and not _DOCUMENT_END.search(body)
+    if is_whole:  # a crawler that cuts a page may rewrite its length to match
+        return has_open_story and ends_mid_text
+    return has_open_story or (ends_mid_text and _has_open_element(body, _CONTAINER_TAG))
 
 
 def _is_transfer_complete(transferred: bytes, headers: Mapping[str, str]) -> bool | None:
@@ -45,9 +53,6 @@ def _is_transfer_complete(transferred: bytes, headers: Mapping[str, str]) -> boo
     return len(transferred) == int(declared)
 
 
-def _breaks_off(markup: bytes) -> bool:
-    """Whether HTML ends in the middle of a text or a tag, and inside an element that has to be closed."""
-    if markup.rstrip().endswith(b">"):
-        return False
-    slashes = _CONTAINER_TAG.findall(markup)
+def _has_open_element(markup: bytes, tags: re.Pattern[bytes]) -> bool:
+    slashes = tags.findall(markup)
     return slashes.count(b"") > slashes.count(b"/")

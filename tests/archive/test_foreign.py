@@ -120,6 +120,8 @@ PARTIAL_RECORDS = {
     "between chunks": make_response_record(encode_chunked(ARTICLE[:65]).removesuffix(b"0\r\n\r\n"), CHUNKED),
     "half of the gzip data": make_response_record(gzip.compress(WHOLE)[:70], GZIPPED),
     "inside a sentence, without a length": make_response_record(ARTICLE[:45]),
+    "after a paragraph, without a length": make_response_record(ARTICLE[:65]),
+    "with a length that was rewritten": make_response_record(ARTICLE[:45], "Content-Length: 45"),
     "first segment": make_response_record(ARTICLE[:65], warc_headers=("WARC-Segment-Number: 1",)),
 }
 WHOLE_RECORDS = {

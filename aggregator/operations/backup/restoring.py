@@ -5,6 +5,7 @@ import json
 import os
 import shutil
 import sqlite3
+import stat
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from itertools import islice
@@ -165,6 +166,7 @@ def _copy_missing_files(folder: Path, targets: Targets) -> None:
 
 def _forget_processes(database: Path) -> None:
     """Delete the entries of the processes that ran during the backup, or the copy would report that they have died."""
+    database.chmod(database.stat().st_mode | stat.S_IWUSR)  # the backup may be write-protected
     try:
         with closing(sqlite3.connect(database)) as db, db:
             db.execute("PRAGMA journal_mode = MEMORY")  # after a crash, the file is copied again

@@ -251,3 +251,13 @@ def test_a_restored_index_knows_nothing_of_the_processes_that_ran_during_the_bac
     with closing(open_index(target_config.index)) as restored:
         assert {"scheduler", "lease", "queue", "watch"}.intersection(restored.entry_kinds()) == {"watch"}
     assert verify_backup(backup.path)
+
+
+def test_the_index_of_a_write_protected_backup_is_restored_writable(
+    config: Config, index: Index, tmp_path: Path
+) -> None:
+    backup = create_backup(index, config, tmp_path / "backups", NOW)
+    (backup.path / "index/record.sqlite").chmod(0o400)
+    restore(backup.path, backup.manifest, make_config_in(tmp_path / "other"))
+    (database,) = (tmp_path / "other").rglob("record.sqlite")
+    assert database.stat().st_mode & 0o777 == 0o600
