@@ -20,6 +20,7 @@ from aggregator.schedule.timing.plan import Plan
 from aggregator.store.lease import active_leases
 from aggregator.text.counts import pluralize
 
+PARTS = ("crawl", "job")  # the two parts of the work, named after the commands that cron runs for them
 MAX_FAILURES = 3  # a job keeps failing when it has failed this many times in a row
 HUNG_AFTER = timedelta(hours=3)  # CRAWL_LIMIT_S doesn't apply to cron, whose crawl of a slow site may take two hours
 

@@ -11,14 +11,12 @@ from operator import attrgetter
 
 from aggregator.index.base import Index
 from aggregator.operations.crawl_history import load_histories
-from aggregator.operations.health.failed_crawls import find_failed_crawls
+from aggregator.operations.health.failed_crawls import FailedCrawls, find_failed_crawls
 from aggregator.operations.health.scheduler_state import CRON_PATIENCE, SchedulerState, Stall, overdue_limit
 from aggregator.schedule.job import CRAWL, Job
 from aggregator.schedule.overdue import Overdue, Workload
 from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.timing.plan import Plan
-
-PARTS = ("crawl", "job")  # the two parts of the work, named after the commands that cron runs for them
 
 
 class Judge:
@@ -51,20 +49,23 @@ class Judge:
         self.started = self._now
         return True
 
-    def find_stall(self, find_advice: Callable[[], str], cron_runs: Mapping[str, datetime]) -> Stall | None:
+    def find_stall(
+        self, find_advice: Callable[[], str], cron_runs: Mapping[str, datetime], cron_part: str = ""
+    ) -> Stall | None:
         """Return the stall, or None if all is well.
 
         cron_runs: when cron last started the command of each part of the work. It is empty under a scheduler.
+        cron_part: the part whose command is asking.
 
         If nothing has been done since an earlier stall was noticed, the result continues it and keeps its times.
         """
         limit = overdue_limit(self._plan.config)
-        overdue = [*self.workload.find_overdue(self._list_waiting(cron_runs)), *self._find_broken_sites()]
+        waiting = self._list_waiting(cron_runs, cron_part)
+        overdue = [*self.workload.find_overdue(waiting), *self._find_broken_sites()]
         oldest = min(overdue, key=attrgetter("since"), default=None)
-        sites = [job.site for job in self.workload.jobs if job.site]
         if oldest and self._now - oldest.since > limit:
             stall = Stall(oldest.since, self._now, f"{oldest.description}. {find_advice()}")
-        elif sites and (failure := find_failed_crawls(load_histories(self._index), sites, limit)):
+        elif failure := self._find_failed_crawls(limit):
             stall = Stall(failure.since, self._now, f"{failure.description}. {failure.advice}")
         else:
             return None
@@ -74,7 +75,15 @@ class Judge:
             stall = replace(stall, since=earlier.since, noticed=earlier.noticed)
         return stall.seen_at(self._now)
 
-    def _list_waiting(self, cron_runs: Mapping[str, datetime]) -> Mapping[str, datetime]:
+    def _find_failed_crawls(self, limit: timedelta) -> FailedCrawls | None:
+        """Judge the results of the crawls. No outage begins during the quiet hours, when no crawl can show a repair."""
+        sites = [job.site for job in self.workload.jobs if job.site]
+        is_quiet = self._plan.after_quiet_hours(self._now, self._now) > self._now
+        if not sites or (is_quiet and not self._outage):
+            return None
+        return find_failed_crawls(load_histories(self._index), sites, limit)
+
+    def _list_waiting(self, cron_runs: Mapping[str, datetime], cron_part: str = "") -> Mapping[str, datetime]:
         """Return the jobs that should have started and have not, each with the time since which that is so."""
         waiting = {}
         for job in self.workload.jobs:
@@ -84,11 +93,20 @@ class Judge:
             since = max(self._find_due_time(job), self.started)
             if since > self._now or job.name in self.workload.running:
                 continue
-            last_run = cron_runs.get("crawl" if job.site else "job")
-            awaits_cron = last_run is not None and last_run <= since and self._now - last_run < CRON_PATIENCE
-            if not awaits_cron:
+            part = "crawl" if job.site else "job"
+            if not self._awaits_cron(since, cron_runs.get(part), is_asking=part == cron_part):
                 waiting[job.name] = since
         return waiting
+
+    def _awaits_cron(self, due: datetime, last_run: datetime | None, *, is_asking: bool) -> bool:
+        """Return whether a job only waits for the next run of its line of the crontab.
+
+        Only its own command can tell that it was skipped, because a new site or interval makes a job due in the past.
+        """
+        if last_run is None or self._now - last_run >= CRON_PATIENCE:
+            return False
+        was_late = self._old is not None and self._old.stall is not None
+        return last_run <= due or not (is_asking or was_late)
 
     def _find_due_time(self, job: Job) -> datetime:
         """Return when a job is due. The quiet hours don't excuse a crawl that was due when an outage began."""

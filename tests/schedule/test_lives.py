@@ -125,7 +125,8 @@ class Project:
         now = datetime.now(UTC)
         for line in self.cron_lines:
             minute = 0 if line == "crawl" else 30
-            if self.scheduler == "cron" or now.minute == minute:
+            is_frequent = self.scheduler == "cron" or (self.scheduler, line) == ("hourly cron for crawls", "job")
+            if is_frequent or now.minute == minute:
                 self._expect_heartbeat(self._run_cron_line, line)
 
     def _run_cron_line(self, line):
@@ -211,6 +212,11 @@ def add_many_sites(project):
     project.sites.update(MANY_SITES)
 
 
+def add_sites_after_a_crawl(project):
+    project.live(timedelta(minutes=25))
+    add_many_sites(project)
+
+
 def kill_scheduler(project):
     state = load_state(project.index)
     save_state(project.index, replace(state, process=replace(state.process, started="of an earlier process")))
@@ -230,6 +236,7 @@ NO_SITE_DELIVERS, PIPELINE_FAILS = "no site has delivered news", "a pipeline fai
 HEALTHY_LIVES = [
     Life("long first crawls", sites=MANY_SITES, crawl_takes=SLOW),
     Life("many sites are added", event=add_many_sites, sites={"quay": "3h"}, crawl_takes=SLOW),
+    Life("sites are added after a crawl", event=add_sites_after_a_crawl, schedulers=("hourly cron for crawls",)),
     Life("asleep", event=sleep, sites=MANY_SITES, crawl_takes=SLOW, hours=2, schedulers=DAEMONS + CRON),
     Life("asleep again while catching up", event=sleep_twice, crawl_takes=SLOW, hours=2),
     Life("stopped on purpose", event=stop_for_a_night, sites=MANY_SITES, crawl_takes=SLOW, schedulers=DAEMONS),
@@ -238,6 +245,13 @@ HEALTHY_LIVES = [
         "quiet hours", settings={"quiet_hours": "00:45-03"}, sites=MANY_SITES | THREE_SITES, crawl_takes=SLOW, hours=4
     ),
     Life("crawls are overdue in quiet hours", settings={"quiet_hours": "01-04"}, hours=5, schedulers=CRON),
+    Life(
+        "offline until the quiet hours",
+        {"crawl": NO_ANSWER},
+        trouble_lasts=timedelta(minutes=55),
+        settings={"quiet_hours": "01:35-03"},
+        schedulers=("run",),
+    ),
     Life("no site", sites={}),
     Life("nothing new", {"crawl": NOTHING_NEW}),
     Life("only headlines", {"crawl": HEADLINES}),
@@ -266,6 +280,13 @@ BROKEN_LIVES = [
     Life("a pipeline fails", {"crawl": QUARANTINED}, alarm=PIPELINE_FAILS),
     Life(
         "a pipeline fails on all that is new", {"crawl quay": NOTHING_NEW, "crawl": QUARANTINED}, alarm=PIPELINE_FAILS
+    ),
+    Life(
+        "a pipeline fails, and half of the feeds are gone",
+        {"crawl gone": ONLY_RECHECKS, "crawl quay": QUARANTINED, "crawl tattle": NOTHING_NEW, "crawl": QUARANTINED},
+        sites=THREE_SITES | dict.fromkeys(("gone1", "gone2", "gone3"), "30m"),
+        alarm=PIPELINE_FAILS,
+        schedulers=("run",),
     ),
     Life("crawls crash", {"crawl": CRASHES}, hours=4, alarm="no crawl has finished"),
     Life(

@@ -54,7 +54,9 @@ def _find_failing_pipeline(
     """Judge the pipelines. Only a story that was stored shows that they work."""
     periods = {history.site: period for history in histories if (period := _quarantine_period(history))}
     successes = [crawl.at for history in histories for crawl in history.recent if _has_news(crawl)]
-    stopped = _select_stopped_sites(sites, periods, successes, QUARANTINED_SHARE, limit)
+    without_sources = {history.site for history in histories if history.state and not history.state.has_sources}
+    telling_sites = set(sites) - (without_sources - periods.keys())  # the others bring the pipelines no new page
+    stopped = _select_stopped_sites(telling_sites, periods, successes, QUARANTINED_SHARE, limit)
     if not stopped:
         return None
     since = min(periods[site].first for site in stopped)
