@@ -12,6 +12,8 @@ MAX_SHORT_HEADLINE_WORDS = 4  # a headline with no more words than this, apart f
 _CONTESTED_LABELS = ("allegation", "unnamed_source", "reportedly")
 # Two stories about "legal matters" are too often about different claims.
 _SPECIFIC_HAPPENINGS = frozenset(kind for kind, happening in HAPPENINGS.items() if happening.is_major) - {"law"}
+# What a headline denies: the three words after "denies", or the word before "rumours"
+_DENIED_WORDS = re.compile(r"(?i)\bden(?:y|ies|ied)(?: \S+){1,3}|\w+(?= (?:rumou?rs?|reports?|claims?)\b)")
 _BACKGROUND = re.compile(r"(?<=\S) (?:after|amid|- as) .*", re.IGNORECASE | re.DOTALL)
 
 
@@ -38,7 +40,7 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
     """Whether a story reports a denial of what the headline of *shown*, a story of the same event, claims.
 
     They must share words. Fewer will do for an accusation or a rumour, which is unfair to show without its denial,
-    and if both headlines name the same major happening, such as a split.
+    and if the other headline denies the same major happening, such as a split, and not one of its details.
     """
     if story.evidence is None or story.evidence.label != "denial":
         return False
@@ -51,7 +53,9 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
     claim = stems(shown.title) - stems(names)
     denied = stems(_BACKGROUND.sub("", story.title)) | stems(_BACKGROUND.sub("", story.evidence.sentence))
     is_same_happening = bool(_SPECIFIC_HAPPENINGS.intersection(story.happenings, shown.happenings))
-    needs_one_word = is_contested or is_same_happening or len(claim) <= MAX_SHORT_HEADLINE_WORDS
+    if is_same_happening and claim & stems(" ".join(_DENIED_WORDS.findall(story.title))):
+        return True
+    needs_one_word = is_contested or len(claim) <= MAX_SHORT_HEADLINE_WORDS
     return len(claim & denied) >= min(len(claim), 1 if needs_one_word else MIN_SHARED_WORDS)
 
 

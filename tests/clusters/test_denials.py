@@ -63,3 +63,9 @@ def test_one_shared_word_is_enough_for_the_same_major_happening(happening: str, 
     claim = make_headline("Zora Quill splits from her boatman and calls off harbour wedding weeks before the day")
     denial = make_headline("Zora Quill denies split report", "denial", minute=9)
     assert denies(replace(denial, happenings=(happening,)), replace(claim, happenings=(happening,))) is is_denied
+
+
+def test_the_denial_of_a_detail_does_not_deny_the_happening() -> None:
+    claim = make_headline("Zora Quill and her boatman announce split in joint statement after three years together")
+    denial = make_headline("Zora Quill denies that gambling caused her split", "denial", minute=9)
+    assert not denies(replace(denial, happenings=("split",)), replace(claim, happenings=("split",)))

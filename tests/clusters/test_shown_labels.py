@@ -40,6 +40,7 @@ def make_labelled(title: str, body: str = FILLER, id: str = "a") -> Story:
         ("Ida Umber Sues Otto Vane", FILLER, "Allegation"),
         ("Otto Vane Murdered His Gardener", FILLER, "Allegation"),
         ("Otto Vane Bribed His Son With Sweets", FILLER, None),
+        ("Otto Vane Bribed A Judge", FILLER, "Allegation"),
     ],
 )
 def test_a_label_is_shown_only_in_its_reliable_form(title: str, body: str, heading: str | None) -> None:
