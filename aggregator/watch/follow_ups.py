@@ -11,6 +11,7 @@ from aggregator.ranking.overtaking import DISTINCT_HAPPENINGS
 from aggregator.ranking.wording import stems
 
 MIN_NEW_WORDS = 2
+HEARSAY_LABELS = ("reportedly", "unnamed_source")
 
 
 def states_first(story: Story, earlier: Sequence[Story]) -> bool:
@@ -21,9 +22,7 @@ def states_first(story: Story, earlier: Sequence[Story]) -> bool:
     stated = _stated_happenings(story)
     if not stated:
         return False
-    if any(map(_presumes_death, earlier)):
-        stated = [mention for mention in stated if mention.kind != "death"]
-    known = [mention for other in earlier for mention in _stated_happenings(other)]
+    known = [mention for other in earlier for mention in _known_happenings(other)]
     return any(not any(_is_same(mention, other) for other in known) for mention in stated)
 
 
@@ -33,18 +32,23 @@ def has_new_words(story: Story, known_words: set[str]) -> bool:
 
 
 def _stated_happenings(story: Story) -> list[HappeningMention]:
-    if DISTINCT_HAPPENINGS.isdisjoint(story.happenings) or is_denial(story):
+    return [mention for mention in _major_mentions(story) if mention.is_stated]
+
+
+def _known_happenings(story: Story) -> list[HappeningMention]:
+    """Return what a headline gives as a fact. A tribute gives the news of a death too, however indirectly."""
+    is_in_doubt = "?" in story.title or section_pattern("grammar.txt", "rumour").search(story.title.lower())
+    mentions = _major_mentions(story)
+    return [mention for mention in mentions if mention.is_stated or (mention.kind == "death" and not is_in_doubt)]
+
+
+def _major_mentions(story: Story) -> list[HappeningMention]:
+    """Return the major happenings of a headline, unless it denies them or gives them as hearsay."""
+    evidence = story.evidence
+    is_hearsay = evidence is not None and evidence.field == "title" and evidence.label in HEARSAY_LABELS
+    if DISTINCT_HAPPENINGS.isdisjoint(story.happenings) or is_denial(story) or is_hearsay:
         return []
-    return [
-        mention for mention in happening_mentions(story) if mention.is_stated and mention.kind in DISTINCT_HAPPENINGS
-    ]
-
-
-def _presumes_death(story: Story) -> bool:
-    """Return whether a headline speaks of a death as a fact. A tribute gives that news too, however indirectly."""
-    if "death" not in story.happenings or is_denial(story):
-        return False
-    return "?" not in story.title and not section_pattern("grammar.txt", "rumour").search(story.title.lower())
+    return [mention for mention in happening_mentions(story) if mention.kind in DISTINCT_HAPPENINGS]
 
 
 def _is_same(mention: HappeningMention, other: HappeningMention) -> bool:

@@ -1,8 +1,10 @@
 """A watch sends the fact after its rumour, and the follow-ups of an event to whoever watches that event."""
 
+from dataclasses import replace
+
 import pytest
 
-from aggregator.model import Story
+from aggregator.model import Evidence, Story
 from aggregator.store.entries import update_entry
 from aggregator.watch.events import fingerprint_stories
 from aggregator.watch.store import ALERT_KIND
@@ -50,6 +52,7 @@ def check(subscriber: Subscriber, hours: float, *event: Story) -> list[str]:
         ("denies that she is engaged to a brewer", "is engaged to a brewer"),
         ("goes sailing amid divorce talk", "files for divorce from her brewer"),
         ("laughs at death rumours", "dies at 70 in her harbour home"),
+        ("in hospital after her mother's funeral", "dies at 70"),
     ],
 )
 def test_a_fact_is_sent_once_after_its_rumour(subscriber: Subscriber, before: str, fact: str) -> None:
@@ -58,6 +61,14 @@ def test_a_fact_is_sent_once_after_its_rumour(subscriber: Subscriber, before: st
     assert check(subscriber, 1, *event[:1]) == [event[0].title]
     assert check(subscriber, 3, *event[:2]) == [event[1].title]
     assert check(subscriber, 5, *event) == []
+
+
+def test_a_fact_is_sent_after_a_headline_that_gave_it_as_hearsay(subscriber: Subscriber) -> None:
+    subscriber.watch(query=OF_PERSON)
+    hearsay, fact = make_story("is reportedly engaged to a brewer"), make_story("is engaged to a brewer", 2)
+    hearsay = replace(hearsay, evidence=Evidence("reportedly", hearsay.title, "title"))
+    check(subscriber, 1, hearsay)
+    assert check(subscriber, 3, hearsay, fact) == [fact.title]
 
 
 def test_a_death_is_no_news_after_a_tribute(subscriber: Subscriber) -> None:
