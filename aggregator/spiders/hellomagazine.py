@@ -1,6 +1,10 @@
 """Hello!."""
 
+import re
+
 from aggregator.spiders.base import NewsSpider
+
+US_EDITION = re.compile(r"(?<=\.com)/us(?=/\d+/)")
 
 
 class HelloMagazine(NewsSpider):
@@ -8,7 +12,9 @@ class HelloMagazine(NewsSpider):
 
     name = "hellomagazine"
     feeds = ("https://www.hellomagazine.com/feeds/rss/any/any/any/50.xml",)
-    sections = ("celebrities", "royalty", "film", "us")
-    # The US edition has its own stories at /us/NUMBER/, and repeats the other sections below /us/.
-    deny = (r"^https?://[^/]+/us/(?!\d+/|(?:.+/)?(?:celebrities|royalty|film)/)",)
+    sections = ("celebrities", "royalty", "film")
     country = "GB"
+
+    def is_story(self, url: str) -> bool:
+        """Count the US edition's own stories, which have no section in their URLs, as those about celebrities."""
+        return super().is_story(url) or super().is_story(US_EDITION.sub("/celebrities", url))

@@ -18,3 +18,11 @@ from aggregator.spiders.hellomagazine import HelloMagazine
 )
 def test_a_story_of_the_us_edition_is_followed(path: str, is_story: bool) -> None:
     assert HelloMagazine().is_story(f"https://www.hellomagazine.com/{path}") == is_story
+
+
+def test_a_subclass_can_choose_other_sections() -> None:
+    class Fashion(HelloMagazine):
+        sections = ("fashion",)
+
+    assert Fashion().is_story("https://www.hellomagazine.com/us/fashion/910002/ten-coats/")
+    assert not Fashion().is_story("https://www.hellomagazine.com/us/910002/zora-quill-weds/")

@@ -310,6 +310,7 @@ FILM_STILL = "https://www.example.com/avatar/avatar-premiere.jpg"
         (f"<media:content url='{AVATAR}' medium='image'/><media:content url='{PHOTO}' medium='image'/>", PHOTO),
         (f"<media:content url='{AVATAR}' medium='image'/><media:thumbnail url='{PHOTO}'/>", PHOTO),
         (f"<enclosure url='/avatars/7.png'/><description><![CDATA[<img src='{PHOTO}'>]]></description>", PHOTO),
+        (f"<description><![CDATA[<img class='author-avatar' src='/n.jpg'><img src='{PHOTO}'>]]></description>", PHOTO),
         (f"<description><![CDATA[<img src='/n.jpg' class='avatar photo'><img src='{PHOTO}'>]]></description>", PHOTO),
         ("<media:thumbnail url='https://www.example.com/m_logo_154x115px.png'/>", ""),
         (f"<enclosure url='{MASTHEAD}' type='image/png'/>", ""),
