@@ -22,7 +22,7 @@ _WORDS_AMONG_CODES = ("he", "hi", "it", "no")  # as in "Body language: it is ove
 # Phrases are matched only to skip them. The value is not consumed, because it may contain the next field.
 _GAP = re.compile(
     r'"[^"]*"|(?i:(?:before and|before &|ever) after):'
-    r'|(?<![\w:/."])(?P<field>[A-Za-z]+): +(?=(?P<value>"[^"]*"|[^\s()"][^()"]{0,200}))'
+    r'|(?<![\w:/."])(?<!\w-)(?P<field>[A-Za-z]+): +(?=(?P<value>"[^"]*"|[^\s()"][^()"]{0,200}))'
 )
 _ISO_TIME = re.compile(r"[<>]?=?(?:\d{4}-\d\d?(?:-\d\d?(?:t[\d:.+z-]+)?)?|now[+-]\d+[mhdw])")
 _DAY_IN_FIGURES = re.compile(r"\d\d?[/.]\d\d?(?:[/.]\d{2,4})?")

@@ -14,6 +14,7 @@ MAX_NAME_WORDS = 6
 SAMPLE_LINES = 100  # by which a file is judged
 _LIST_MARK = re.compile(r"^(?:[-*•]|\d{1,4}[.)])\s+")  # but not the number in "50 Cent"
 _NOT_IN_NAMES = re.compile(r"[:@/=<>\x00-\x1f]|^[\W\d]*$")  # a heading, an address, binary data or a number
+_SECOND_PART = re.compile(r" [-–—] |\S \S+, [A-Z]\S* \S")  # a note after a dash, or two full names
 _LOWERCASE_NOTE = re.compile(r", (?!the |jr|sr)[a-z0-9]")  # "Ada Lind, singer", unlike "Lind, Ada" or "Ada, the Great"
 
 
@@ -47,7 +48,8 @@ def _read_lines(path: Path) -> Iterator[tuple[int, list[str]]]:
 
 def _may_be_name(text: str) -> bool:
     name = text.partition(" (")[0]  # a note in parentheses is removed later
-    return len(name.split()) <= MAX_NAME_WORDS and not (_NOT_IN_NAMES.search(name) or _LOWERCASE_NOTE.search(name))
+    has_other_text = any(pattern.search(name) for pattern in (_NOT_IN_NAMES, _LOWERCASE_NOTE, _SECOND_PART))
+    return len(name.split()) <= MAX_NAME_WORDS and not has_other_text
 
 
 def _is_heading(text: str) -> bool:

@@ -63,3 +63,10 @@ def test_another_file_without_a_column_for_names_is_refused(tmp_path: Path, text
     (tmp_path / "stars.txt").write_text(text)
     with pytest.raises(BadInput, match="column 'name' is missing"):
         read_names(tmp_path / "stars.txt")
+
+
+@pytest.mark.parametrize("line", ["Delphine Marrowgate - singer", "Delphine Marrowgate, Corwin Tathersall"])
+def test_a_line_with_a_note_or_a_second_name_makes_no_person(tmp_path: Path, line: str) -> None:
+    (tmp_path / "stars.txt").write_text("\n".join([*NAMES, line]))
+    *_, last = read_rows(tmp_path / "stars.txt")
+    assert isinstance(last, InvalidRow)
