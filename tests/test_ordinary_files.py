@@ -26,10 +26,10 @@ def write_workbook(path: Path, rows: list[list[str]]) -> Path:
 
 @pytest.mark.parametrize("write", [write_csv, write_workbook])
 def test_rows_above_a_header_are_allowed_up_to_the_limit(tmp_path: Path, write: Callable) -> None:
-    rows = [*[["note"]] * HEADER_SEARCH_ROWS, ["name", "born"], ["Mara Quillon", "1994"]]
+    rows = [*[["note: draft"]] * HEADER_SEARCH_ROWS, ["name", "born"], ["Mara Quillon", "1994"]]
     assert [row.name for row in read_rows(write(tmp_path / "people", rows))] == ["Mara Quillon"]
     with pytest.raises(BadInput, match=f"at most {HEADER_SEARCH_ROWS} other rows"):
-        list(read_rows(write(tmp_path / "people", [["note"], *rows])))
+        list(read_rows(write(tmp_path / "people", [["note: draft"], *rows])))
 
 
 def test_a_name_is_allowed_up_to_the_limit(tmp_path: Path) -> None:

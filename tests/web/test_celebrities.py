@@ -1,5 +1,7 @@
 """The celebrity routes of the API."""
 
+from dataclasses import replace
+
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
@@ -49,9 +51,10 @@ def test_a_celebrity_has_related_people_terms_and_stories(client: TestClient) ->
 
 
 def test_a_person_with_many_new_stories_is_trending(index: Index) -> None:
+    subject = replace(TAVIAN, role="about")
     add_stories(
         index,
-        [make_full_story(f"s{n}", title=f"Day {n}", body=unique_body(f"s{n}x"), people=[TAVIAN]) for n in range(8)],
+        [make_full_story(f"s{n}", title=f"Day {n}", body=unique_body(f"s{n}x"), people=[subject]) for n in range(8)],
     )
     (person,) = get_json(make_client(make_app(index)), "/celebrities/trending")
     assert person["name"] == "Tavian Brightwater"

@@ -60,14 +60,14 @@ def test_a_group_has_a_page_with_its_members_and_their_news_but_no_minors(index:
 
 def test_a_name_of_a_group_leads_to_its_page(index: Index) -> None:
     client = make_client_with(index)
-    (link,) = get_page(client, "/celebrities/mara-quill").xpath("//section[h2='Part of']//a")
+    (link,) = get_page(client, "/celebrities/mara-quill").xpath("//section[h2='Part of']//a[contains(., 'Quill')]")
     for path in (link.get("href"), "/celebrities/the-quills"):
         assert client.get(path).headers["location"] == "/celebrities/quill-family"
 
 
 def test_a_family_is_not_called_a_family_twice(index: Index) -> None:
-    (row,) = get_page(make_client_with(index), "/celebrities/mara-quill").xpath("//section[h2='Part of']//li")
-    assert get_text(row) == "The House of Quill"
+    rows = get_page(make_client_with(index), "/celebrities/mara-quill").xpath("//section[h2='Part of']//li")
+    assert sorted(map(get_text, rows)) == ["High Tide cast, with Ivo Rell", "The House of Quill"]
 
 
 def test_the_heaviest_events_of_the_past_year_follow_the_latest_stories(index: Index) -> None:
