@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.clusters.citations import choose_citation
 from aggregator.clusters.denials import denies
-from aggregator.model import Evidence, EvidenceLabel, Mention, Story, TaggedPerson
+from aggregator.model import Claim, Evidence, EvidenceLabel, Mention, Span, Story, TaggedPerson
 from aggregator.ranking.describe import Member, describe
 from tests.support.coverage import NOON, make_story_at_url
 
@@ -69,3 +69,12 @@ def test_the_denial_of_a_detail_does_not_deny_the_happening() -> None:
     claim = make_headline("Zora Quill and her boatman announce split in joint statement after three years together")
     denial = make_headline("Zora Quill denies that gambling caused her split", "denial", minute=9)
     assert not denies(replace(denial, happenings=("split",)), replace(claim, happenings=("split",)))
+
+
+@pytest.mark.parametrize(("start", "is_denied"), [(100, True), (3000, False)])
+def test_a_source_far_down_does_not_make_the_headline_a_rumour(start: int, is_denied: bool) -> None:
+    poll = make_headline("Zora Quill closes in on her rival as the harbour town prepares to vote", "unnamed_source")
+    poll = replace(poll, main_claim=Claim("rumour", "unnamed_source", evidence=Span(start, start + 50)))
+    denial = make_headline("Zora Quill denies trouble in her marriage", "denial", minute=9)
+    assert denies(denial, poll) is is_denied
+    assert denies(denial, Member.from_story(poll)) is is_denied
