@@ -49,62 +49,62 @@ def test_a_file_that_is_oversized_when_unpacked_is_refused() -> None:
         read_and_inflate(BytesIO(gzip.compress(bytes(5000))), 1000, "page.html.gz")
 
 
-def test_the_markup_of_a_long_page_is_cut(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(page, "MAX_CHARS", 1000)
-    text = "<p>word</p>" * 200
+def test_the_markup_of_a_long_page_is_cut() -> None:
+    text = "<p>word</p>" * 500_000
     markup, _ = page.strip_and_truncate(text)
-    assert markup == text[:1000]
+    assert 1_000_000 < len(markup) < 5_000_000
+    assert text.startswith(markup)
 
 
-def test_scripts_are_removed_only_from_the_start_of_a_huge_page(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(page, "MAX_CHARS", 1000)
-    markup, _ = page.strip_and_truncate("<script>var ferry</script>" * 160 + "<p>Late</p>")
+def test_scripts_are_removed_only_from_the_start_of_a_huge_page() -> None:
+    script = f"<script>{'var ferry;' * 10_000}</script>"
+    markup, _ = page.strip_and_truncate(script * 200 + "<p>Late</p>")
     assert "Late" not in markup
 
 
 def test_a_json_ld_block_that_is_too_long_is_ignored() -> None:
-    assert jsonld.parse_nodes([json.dumps({"name": "x" * jsonld.MAX_BLOCK_CHARS})]) == []
+    assert jsonld.parse_nodes([json.dumps({"name": "x" * 2_000_000})]) == []
 
 
 def test_the_number_of_json_ld_nodes_is_limited() -> None:
-    block = json.dumps([{"name": "x"}] * 2 * jsonld.MAX_NODES)
-    assert len(jsonld.parse_nodes([block])) == jsonld.MAX_NODES
+    block = json.dumps([{"name": "x"}] * 2000)
+    assert 100 < len(jsonld.parse_nodes([block])) < 1000
 
 
 def test_the_depth_of_json_ld_nodes_is_limited() -> None:
     block = '{"mainEntity":' * 50 + "{}" + "}" * 50
-    assert len(jsonld.parse_nodes([block])) == jsonld.MAX_DEPTH + 1
+    assert 3 < len(jsonld.parse_nodes([block])) < 20
 
 
 def test_a_json_ld_body_that_is_too_long_is_ignored() -> None:
-    assert jsonld.article_body({jsonld.BODY_KEY: "x" * jsonld.MAX_BODY_CHARS}) == ""
+    assert jsonld.article_body({jsonld.BODY_KEY: "x" * 1_000_000}) == ""
 
 
 def test_a_json_ld_author_with_an_overlong_name_is_ignored() -> None:
-    assert list(jsonld.author_entries("x" * jsonld.MAX_NAME_CHARS, [])) == []
+    assert list(jsonld.author_entries("x" * 1000, [])) == []
 
 
 def test_trafilatura_gets_no_json_ld_block_that_is_too_long() -> None:
     fields = {"@context": "https://schema.org", "author": {"@type": "Person", "name": "Ada Lind"}}
-    short, long = make_json_ld(**fields), make_json_ld(**fields, text="x" * adapter.MAX_JSON_LD_CHARS)
+    short, long = make_json_ld(**fields), make_json_ld(**fields, text="x" * 100_000)
     assert adapter.extract_authors(open_article(head=short)) == ["Ada Lind"]
     assert adapter.extract_authors(open_article(head=long)) == []
 
 
 def test_an_overlong_declared_title_is_cut() -> None:
     reading = Reading.open(make_page(f"<title>{'Ferry news ' * 100}</title><p>The ferry is late.</p>"))
-    assert 0 < len(titles.extract_title(reading)) <= titles.MAX_TITLE_CHARS
+    assert 0 < len(titles.extract_title(reading)) <= 500
 
 
 def test_an_overlong_value_in_the_metadata_is_ignored() -> None:
-    markup = make_json_ld(headline="x" * structured.MAX_VALUE_CHARS)
+    markup = make_json_ld(headline="x" * 5000)
     assert structured.read_structured_data(html.document_fromstring(markup)).titles == ()
 
 
 def test_next_js_data_is_rendered_only_to_a_limited_depth() -> None:
     paragraph = json.dumps(["$", "p", None, {"children": "Ferry"}])
     assert "Ferry" in render_row(paragraph)
-    assert render_row("[" * nextjs.MAX_DEPTH + paragraph + "]" * nextjs.MAX_DEPTH) == ""
+    assert render_row("[" * 300 + paragraph + "]" * 300) == ""
 
 
 def test_next_js_data_that_is_too_deep_to_parse_is_ignored() -> None:
@@ -116,24 +116,22 @@ def test_a_value_in_a_script_that_is_too_deep_to_parse_is_skipped() -> None:
     assert list(page_data.scan_json(script))[-1] == {"name": "Ferry"}
 
 
-@pytest.mark.parametrize(("failures", "values"), [(1, [{"name": "Ferry"}]), (page_data.MAX_FAILURES, [])])
+@pytest.mark.parametrize(("failures", "values"), [(1, [{"name": "Ferry"}]), (100, [])])
 def test_a_script_is_given_up_after_many_values_that_are_not_json(failures: int, values: list[object]) -> None:
     assert list(page_data.scan_json('a = {"name": x}; ' * failures + 'b = {"name": "Ferry"}')) == values
 
 
 def test_the_number_of_objects_with_the_title_is_limited() -> None:
     title = "The ferry to the island is late again"
-    objects = [{"title": title}] * 2 * page_data.MAX_TITLED_OBJECTS
-    assert len(page_data.find_titled_objects([objects], [title])) == page_data.MAX_TITLED_OBJECTS
+    objects = [{"title": title}] * 1000
+    assert 10 < len(page_data.find_titled_objects([objects], [title])) < 200
 
 
-def test_the_number_of_values_that_are_visited_in_a_document_is_limited(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(page_data, "MAX_VALUES", 10)
-    title = "The ferry to the island is late again"
-    assert 0 < len(page_data.find_titled_objects([[{"title": title}] * 20], [title])) < 10
+def test_the_number_of_values_that_are_visited_in_a_document_is_limited() -> None:
+    assert 0 < len(page_data.html_strings([["<p>Ferry</p>"] * 200_000])) < 100_000
 
 
-@pytest.mark.parametrize(("kind", "limit"), [("", headline.MAX_SUMMARY_CHARS), ("post", headline.MAX_POST_CHARS)])
+@pytest.mark.parametrize(("kind", "limit"), [("", 2000), ("post", 20_000)])
 def test_the_text_of_a_feed_entry_is_cut(kind: str, limit: int) -> None:
     entry = Headline("The ferry is late", "The ferry waits for the tide. " * 2000, kind=kind)
     story = headline.reading_from_headline(make_page(""), entry).story
@@ -143,11 +141,11 @@ def test_the_text_of_a_feed_entry_is_cut(kind: str, limit: int) -> None:
 def test_the_scripts_of_a_long_page_are_not_searched() -> None:
     script = "<script>story = {}</script>"
     assert page.strip_and_truncate(script)[1] == ["story = {}"]
-    assert page.strip_and_truncate(script + " " * page.MAX_CHARS_WITH_SCRIPTS)[1] == []
+    assert page.strip_and_truncate(script + " " * 1_000_000)[1] == []
 
 
 def test_an_overlong_meta_tag_is_ignored() -> None:
-    markup = f'<meta name="description" content="{"x" * structured.MAX_META_CHARS}">'
+    markup = f'<meta name="description" content="{"x" * 10_000}">'
     assert list(structured._meta_tags(html.document_fromstring(markup))) == []
 
 

@@ -52,6 +52,11 @@ def test_an_overlong_line_is_skipped_and_the_next_is_read(monkeypatch: pytest.Mo
     assert lines[0].error == "line 1 is longer than the limit of 10 bytes; shorten it"
 
 
+def test_a_line_of_twenty_megabytes_is_not_parsed() -> None:
+    (line,) = jsonlines.load(io.BytesIO(b'{"id": "' + b"x" * 20_000_000 + b'"}'))
+    assert line.fields is None
+
+
 def test_get_text_returns_a_string_or_raises() -> None:
     assert jsonlines.get_text({"url": "x"}, "url") == "x"
     assert jsonlines.get_text({"url": None}, "url") == jsonlines.get_text({}, "url") == ""

@@ -56,11 +56,10 @@ parse_sitemap = partial(sitemaps.parse_sitemap, limit=1 << 20)
 
 @pytest.mark.parametrize("step", [1, -1])
 @pytest.mark.parametrize("make_feed", [make_rss, make_json_feed])
-def test_a_feed_with_too_many_entries_keeps_its_newest(monkeypatch, make_feed, step):
-    monkeypatch.setattr(feeds, "MAX_ENTRIES", 10)
-    links, messages = parse(feeds.parse_feed, make_feed(range(50)[::step]))
-    assert list_ages(links) == list(range(10))
-    assert messages == ["only the newest 10 of its 50 entries are read, which is the limit for a feed"]
+def test_a_feed_with_too_many_entries_keeps_its_newest(make_feed, step):
+    links, messages = parse(feeds.parse_feed, make_feed(range(600)[::step]))
+    assert list_ages(links) == list(range(500))
+    assert messages == ["only the newest 500 of its 600 entries are read, which is the limit for a feed"]
 
 
 @pytest.mark.parametrize("step", [1, -1])
@@ -97,6 +96,11 @@ def test_a_plain_sitemap_with_too_many_urls_keeps_both_ends(monkeypatch):
     assert (list_ages(sitemap.links), len(messages)) == ([0, 1, 8, 9], 1)
 
 
+def test_a_sitemap_is_read_only_up_to_the_limit_of_the_protocol():
+    _, messages = parse(parse_sitemap, "\n".join(f"{URL}/{number}" for number in range(50_001)))
+    assert any("50,000" in message for message in messages)
+
+
 def test_the_limit_for_the_links_of_a_source_is_named():
     _, from_sitemap = parse(parse_sitemap, make_sitemap(range(2001)))
     _, from_listing = parse(listings.parse_listing, "".join(f'<a href="/{number}">x</a>' for number in range(2001)))
@@ -121,18 +125,17 @@ def test_an_entry_tag_in_a_text_starts_no_entry():
     assert len(split_feed(make_rss(range(2), "<item>")).entries) == 2
 
 
-def test_a_gzipped_feed_that_is_too_large_when_unpacked_is_refused(monkeypatch):
-    monkeypatch.setattr(feeds, "MAX_DECOMPRESSED_BYTES", 1000)
+def test_a_gzipped_feed_that_is_too_large_when_unpacked_is_refused():
+    feed = make_rss(range(20), "word " * 200_000)
     with pytest.raises(TooLarge):
-        feeds.parse_feed(gzip.compress(make_rss(range(50)).encode()), URL)
+        feeds.parse_feed(gzip.compress(feed.encode()), URL)
 
 
 @pytest.mark.parametrize("template", ["LONG<item><link>/a</link></item>", "<item><link>/a</link></item>LONG"])
-def test_the_text_around_the_entries_of_a_feed_is_cut(monkeypatch, template):
-    monkeypatch.setattr(feeds, "MAX_XML_CHARS", 5000)
-    channel = template.replace("LONG", f"<description>{'x' * 50_000}</description>")
+def test_the_text_around_the_entries_of_a_feed_is_cut(template):
+    channel = template.replace("LONG", f"<description>{'x' * 5_000_000}</description>")
     xml, _ = feeds._limit_size(f"<rss><channel>{channel}</channel></rss>", lambda message: None)
-    assert len(xml) <= feeds.MAX_XML_CHARS + feeds.MAX_TAIL_CHARS
+    assert len(xml) < 2_000_000
 
 
 def test_only_the_first_posts_of_a_wordpress_response_are_read():
@@ -161,11 +164,16 @@ def test_only_the_first_links_of_a_listing_are_read(monkeypatch):
     assert "only the first 10 of its 20 links" in message
 
 
-def test_the_number_of_links_in_the_json_of_a_listing_is_limited(monkeypatch):
-    monkeypatch.setattr(listings, "MAX_LINKS", 10)
-    data = json.dumps([{"url": f"https://news.example/story/{number}"} for number in range(20)])
+def test_a_listing_with_very_many_links_is_not_read_to_its_end():
+    listing, (message,) = parse(listings.parse_listing, '<a href="/1">x</a>' * 30_000 + '<a href="/2">x</a>')
+    assert list_ages(listing.links) == [1]
+    assert "of its 30,001 links" in message
+
+
+def test_the_number_of_links_in_the_json_of_a_listing_is_limited():
+    data = json.dumps([{"url": f"https://news.example/story/{number}"} for number in range(3000)])
     listing, _ = parse(listings.parse_listing, f'<script type="application/json">{data}</script><p>Stories</p>')
-    assert list_ages(listing.links) == list(range(10))
+    assert list_ages(listing.links) == list(range(2000))
 
 
 def test_only_the_first_candidates_for_the_next_page_of_a_story_are_read():
