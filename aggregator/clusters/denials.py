@@ -3,7 +3,6 @@
 import re
 from typing import Protocol
 
-from aggregator.clusters.shown_labels import MAX_SOURCE_START
 from aggregator.clusters.words import stems
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Evidence, Mention, TaggedPerson
@@ -34,8 +33,6 @@ class LabelledStory(Protocol):
     @property
     def evidence(self) -> Evidence | None: ...
     @property
-    def evidence_start(self) -> int: ...
-    @property
     def happenings(self) -> tuple[str, ...]: ...
 
 
@@ -49,7 +46,7 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
         return False
     if story.id == shown.id or not (shown.language or "en").startswith("en"):
         return True  # denials are English, so only the event connects them with a headline in another language
-    is_contested = _is_contested(shown)
+    is_contested = shown.evidence is not None and shown.evidence.label in _CONTESTED_LABELS
     if is_contested and _subjects(story) & _subjects(shown):
         return True
     names = " ".join(mention.text for mention in shown.mentions if mention.field == "title")
@@ -60,12 +57,6 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
         return True
     needs_one_word = is_contested or len(claim) <= MAX_SHORT_HEADLINE_WORDS
     return len(claim & denied) >= min(len(claim), 1 if needs_one_word else MIN_SHARED_WORDS)
-
-
-def _is_contested(story: LabelledStory) -> bool:
-    """Whether the headline is an accusation or a rumour. A source that is quoted far down says nothing about that."""
-    has_label = story.evidence is not None and story.evidence.label in _CONTESTED_LABELS
-    return has_label and story.evidence_start <= MAX_SOURCE_START
 
 
 def _subjects(story: LabelledStory) -> set[str]:

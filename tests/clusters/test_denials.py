@@ -71,10 +71,7 @@ def test_the_denial_of_a_detail_does_not_deny_the_happening() -> None:
     assert not denies(replace(denial, happenings=("split",)), replace(claim, happenings=("split",)))
 
 
-@pytest.mark.parametrize(("start", "is_denied"), [(100, True), (3000, False)])
-def test_a_source_far_down_does_not_make_the_headline_a_rumour(start: int, is_denied: bool) -> None:
-    poll = make_headline("Zora Quill closes in on her rival as the harbour town prepares to vote", "unnamed_source")
-    poll = replace(poll, main_claim=Claim("rumour", "unnamed_source", evidence=Span(start, start + 50)))
-    denial = make_headline("Zora Quill denies trouble in her marriage", "denial", minute=9)
-    assert denies(denial, poll) is is_denied
-    assert denies(denial, Member.from_story(poll)) is is_denied
+def test_a_rumour_keeps_its_denial_even_if_its_source_is_quoted_far_down() -> None:
+    rumour = make_headline("Zora Quill expecting first child ahead of lavish summer wedding", "unnamed_source")
+    rumour = replace(rumour, main_claim=Claim("rumour", "insider", evidence=Span(3000, 3050)))
+    assert denies(make_headline("Zora Quill denies pregnancy rumours", "denial", minute=9), rumour)
