@@ -46,9 +46,15 @@ def _major_mentions(story: Story) -> list[HappeningMention]:
     """Return the major happenings of a headline, unless it denies them or gives them as hearsay."""
     evidence = story.evidence
     is_hearsay = evidence is not None and evidence.field == "title" and evidence.label in HEARSAY_LABELS
-    if DISTINCT_HAPPENINGS.isdisjoint(story.happenings) or is_denial(story) or is_hearsay:
+    if DISTINCT_HAPPENINGS.isdisjoint(story.happenings) or _is_denied(story) or is_hearsay:
         return []
     return [mention for mention in happening_mentions(story) if mention.kind in DISTINCT_HAPPENINGS]
+
+
+def _is_denied(story: Story) -> bool:
+    """Return whether a story denies its happening. In the text of a legal case, it is the deed that is denied."""
+    is_in_text = story.evidence is not None and story.evidence.field != "title"
+    return is_denial(story) and not (is_in_text and "law" in story.happenings)
 
 
 def _is_same(mention: HappeningMention, other: HappeningMention) -> bool:

@@ -102,7 +102,8 @@ def _alert_title(alert: Alert) -> str:
     title = sanitize(alert.title)
     if not alert.is_update:
         return title
-    if not alert.news or (alert.urgency != RETRACTION and (alert.statements or alert.headlines)):
+    has_new_headline = any(link.id == alert.story for link in alert.headlines)
+    if not alert.news or (alert.urgency != RETRACTION and (alert.statements or has_new_headline)):
         return f"update: {title}"
     return f"update: {shorten(sanitize(alert.news[0]), MAX_SUBJECT_NEWS_CHARS, placeholder=' …')}: {title}"
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from aggregator.model import Evidence, Story
+from aggregator.model import Evidence, Fetch, Notice, Story
 from aggregator.store.entries import update_entry
 from aggregator.watch.events import fingerprint_stories
 from aggregator.watch.store import ALERT_KIND
@@ -69,6 +69,24 @@ def test_a_fact_is_sent_after_a_headline_that_gave_it_as_hearsay(subscriber: Sub
     hearsay = replace(hearsay, evidence=Evidence("reportedly", hearsay.title, "title"))
     check(subscriber, 1, hearsay)
     assert check(subscriber, 3, hearsay, fact) == [fact.title]
+
+
+@pytest.mark.parametrize(("news", "is_sent"), [("is engaged to a brewer", True), ("arrested at the harbour", False)])
+def test_a_denial_in_the_text_leaves_an_arrest_a_fact(subscriber: Subscriber, news: str, is_sent: bool) -> None:
+    subscriber.watch(query=OF_PERSON)
+    denied, repeated = with_evidence(make_story(news), "denial", "Her lawyer denied it."), make_story(news, 2)
+    check(subscriber, 1, denied)
+    assert check(subscriber, 3, denied, repeated) == [repeated.title] * is_sent
+
+
+def test_a_follow_up_leaves_a_correction_in_the_subject(subscriber: Subscriber) -> None:
+    subscriber.watch(query=OF_EVENT)
+    copy = make_story("opens a bakery at the harbour", 0.1)
+    check(subscriber, 0.5, FIRST, copy)
+    notices = (Notice("correction", "The bakery is not at the harbour."),)
+    corrected = replace(FIRST, notices=notices, fetches=(*FIRST.fetches, Fetch(NOON + HOUR, "text", notices)))
+    check(subscriber, 2, corrected, copy, LOAVES)
+    assert "corrected its story" in subscriber.messages()[-1]["subject"]
 
 
 def test_a_death_is_no_news_after_a_tribute(subscriber: Subscriber) -> None:
