@@ -66,6 +66,7 @@ def test_news_that_has_changed_overtakes_a_headline(shown: str, later: str) -> N
         ("sketch removed from a video service", "sketch pulled from a video service"),
         ("announces the end of her radio show", "radio show cancelled"),
         ("quarrels with her co-star", "is pregnant"),
+        ("faces harbour noise complaints", "shows postponed after harbour noise complaints"),
         ("sued by dancers", "settled a pay dispute months ago"),
         ("says she will not resume her talk show", "postpones her talk show"),
         ("joins a ferry club", "joins a ferry club, Ivo Rell cancels show"),
