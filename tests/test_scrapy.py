@@ -318,7 +318,8 @@ def test_a_scheduled_crawl_fails_if_a_pipeline_forgets_to_return_its_items(proje
     result = project.finish("aggregator", "crawl", "--due", "few", index="forgetful", **settings)
     assert result.returncode == 3
     assert "few: the pipeline pipelines.forgetful.Forgetful failed on 3 pages" in result.stderr
-    assert "a pipeline failed on them" in project.finish("aggregator", "health", index="forgetful").stdout
+    health = project.finish("aggregator", "health", index="forgetful", ARCHIVE_DIR="forgetful-archive")
+    assert "a pipeline failed on them" in health.stdout
 
     project.finish("aggregator", "quarantine", "replay", index="forgetful", ARCHIVE_DIR="forgetful-archive")
     assert len(project.stories("forgetful")) == 3

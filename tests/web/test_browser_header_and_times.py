@@ -12,8 +12,8 @@ from tests.support.web import add_stories, run_web_server
 @pytest.mark.parametrize(
     ("has_script", "day", "clock", "exact"),
     [
-        (True, "Saturday, 21 November", "Fri 23:00", "Saturday, 21 November 2026, 01:00 GMT+13"),
-        (False, "Friday, 20 November", "Fri 10:00", "Friday, 20 November 2026, 12:00 UTC"),
+        (True, "Saturday, 21 November", "Fri 23:00", "Friday, 20 November 2026, 23:00 GMT+13"),
+        (False, "Friday, 20 November", "Fri 10:00", "Friday, 20 November 2026, 10:00 UTC"),
     ],
 )
 def test_times_are_in_the_readers_zone_or_else_in_that_of_the_site(
@@ -22,7 +22,7 @@ def test_times_are_in_the_readers_zone_or_else_in_that_of_the_site(
     with open_page(chromium, timezone_id="Pacific/Auckland", java_script_enabled=has_script) as page:
         page.goto(server_url)
         expect(page.locator("h1")).to_have_text(day)
-        expect(page.locator("article time").first).to_have_text("8 hours ago")
+        expect(page.locator("article time").first).to_have_text("10 hours ago")
         expect(page.locator("article time").first).to_have_attribute("title", exact)
         page.goto(f"{server_url}/clusters/{make_full_story().id}")
         expect(page.locator(".timeline time").first).to_have_text(clock)

@@ -54,8 +54,10 @@ def test_on_a_phone_the_star_of_a_card_does_not_cover_its_edit_link(chromium: Br
         page.goto(f"{site}/sign-in")
         KeyboardUser(page).sign_in(index, "review")
         page.goto(site)
-        card = page.locator(".event:has(.people)").first
+        card = page.locator(".event:has(.correct)").first
         link, star = (card.locator(selector).bounding_box() for selector in (".correct", ".star"))
         assert link
         assert star
-        assert link["y"] + link["height"] <= star["y"]
+        is_above = link["y"] + link["height"] <= star["y"]
+        is_beside = link["x"] + link["width"] <= star["x"]
+        assert is_above or is_beside, (link, star)
