@@ -4,7 +4,7 @@ import re
 
 from aggregator.spiders.base import NewsSpider
 
-US_EDITION = re.compile(r"(?<=\.com)/us(?=/\d+/)")
+US_EDITION = re.compile(r"^(https?://[^/]+)/us(?=/\d+/)")
 
 
 class HelloMagazine(NewsSpider):
@@ -17,4 +17,4 @@ class HelloMagazine(NewsSpider):
 
     def is_story(self, url: str) -> bool:
         """Count the US edition's own stories, which have no section in their URLs, as those about celebrities."""
-        return super().is_story(url) or super().is_story(US_EDITION.sub("/celebrities", url))
+        return super().is_story(url) or super().is_story(US_EDITION.sub(r"\1/celebrities", url))

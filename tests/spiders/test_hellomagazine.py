@@ -26,3 +26,11 @@ def test_a_subclass_can_choose_other_sections() -> None:
 
     assert Fashion().is_story("https://www.hellomagazine.com/us/fashion/910002/ten-coats/")
     assert not Fashion().is_story("https://www.hellomagazine.com/us/910002/zora-quill-weds/")
+
+
+def test_the_us_edition_is_recognised_at_another_host() -> None:
+    class Mirror(HelloMagazine):
+        name = "mirror"
+        feeds = ("https://mirror.example/feed.xml",)
+
+    assert Mirror().is_story("https://mirror.example/us/910002/zora-quill-weds/")
