@@ -8,7 +8,7 @@ from aggregator.happenings.rules import HappeningMention
 from aggregator.model import Story
 from aggregator.ranking.developments import is_denial
 from aggregator.ranking.overtaking import DISTINCT_HAPPENINGS
-from aggregator.ranking.wording import stems
+from aggregator.ranking.wording import has_wording, stems
 
 MIN_NEW_WORDS = 2
 HEARSAY_LABELS = ("reportedly", "unnamed_source")
@@ -22,6 +22,8 @@ def states_first(story: Story, earlier: Sequence[Story]) -> bool:
     stated = _stated_happenings(story)
     if not stated:
         return False
+    if any(_reports_same_relative(story, other) for other in earlier):
+        stated = [mention for mention in stated if mention.kind != "death"]
     known = [mention for other in earlier for mention in _known_happenings(other)]
     return any(not any(_is_same(mention, other) for other in known) for mention in stated)
 
@@ -37,18 +39,41 @@ def _stated_happenings(story: Story) -> list[HappeningMention]:
 
 def _known_happenings(story: Story) -> list[HappeningMention]:
     """Return what a headline gives as a fact. A tribute gives the news of a death too, however indirectly."""
-    is_in_doubt = "?" in story.title or section_pattern("grammar.txt", "rumour").search(story.title.lower())
+    presumes_death = _presumes_death(story)
     mentions = _major_mentions(story)
-    return [mention for mention in mentions if mention.is_stated or (mention.kind == "death" and not is_in_doubt)]
+    return [mention for mention in mentions if mention.is_stated or (mention.kind == "death" and presumes_death)]
+
+
+def _presumes_death(story: Story) -> bool:
+    is_in_doubt = "?" in story.title or section_pattern("grammar.txt", "rumour").search(story.title.lower())
+    return "death" in story.happenings and not is_in_doubt and not _is_denied_or_hearsay(story)
+
+
+def _reports_same_relative(story: Story, earlier: Story) -> bool:
+    """Return whether an earlier headline announced the death of the relative that this one speaks of.
+
+    "NAME's daughter dies" has no mention of a death, because it is not that of NAME.
+    """
+    if not _presumes_death(earlier) or not has_wording(earlier.title, "announcement") or _major_mentions(earlier):
+        return False
+    return not _relatives(story).isdisjoint(_relatives(earlier))
+
+
+def _relatives(story: Story) -> set[str]:
+    return {word[0] for word in section_pattern("grammar.txt", "other person").finditer(story.title.lower())}
 
 
 def _major_mentions(story: Story) -> list[HappeningMention]:
     """Return the major happenings of a headline, unless it denies them or gives them as hearsay."""
-    evidence = story.evidence
-    is_hearsay = evidence is not None and evidence.field == "title" and evidence.label in HEARSAY_LABELS
-    if DISTINCT_HAPPENINGS.isdisjoint(story.happenings) or _is_denied(story) or is_hearsay:
+    if DISTINCT_HAPPENINGS.isdisjoint(story.happenings) or _is_denied_or_hearsay(story):
         return []
     return [mention for mention in happening_mentions(story) if mention.kind in DISTINCT_HAPPENINGS]
+
+
+def _is_denied_or_hearsay(story: Story) -> bool:
+    evidence = story.evidence
+    is_hearsay = evidence is not None and evidence.field == "title" and evidence.label in HEARSAY_LABELS
+    return is_hearsay or _is_denied(story)
 
 
 def _is_denied(story: Story) -> bool:

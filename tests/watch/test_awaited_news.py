@@ -7,10 +7,11 @@ import pytest
 from aggregator.model import Evidence, Fetch, Notice, Story
 from aggregator.store.entries import update_entry
 from aggregator.watch.events import fingerprint_stories
+from aggregator.watch.follow_ups import states_first
 from aggregator.watch.store import ALERT_KIND
 from tests.support.digests import with_evidence
 from tests.support.durations import HOUR
-from tests.support.newsroom import NOON, ODALYS
+from tests.support.newsroom import NOON, ODALYS, TAVIAN
 from tests.support.overnight import make_report
 from tests.support.watches import Subscriber, make_outlet_story, store_as_event
 
@@ -61,6 +62,14 @@ def test_a_fact_is_sent_once_after_its_rumour(subscriber: Subscriber, before: st
     assert check(subscriber, 1, *event[:1]) == [event[0].title]
     assert check(subscriber, 3, *event[:2]) == [event[1].title]
     assert check(subscriber, 5, *event) == []
+
+
+@pytest.mark.parametrize(
+    ("later", "is_new"), [("dies: actress and brewer's daughter was 34", False), ("dies at 70", True)]
+)
+def test_a_death_that_was_announced_as_a_relatives_is_not_new(later: str, is_new: bool) -> None:
+    first = make_report("first", f"{TAVIAN.name}'s daughter found dead at 34")
+    assert states_first(make_story(later, 2), [first]) == is_new
 
 
 def test_a_fact_is_sent_after_a_headline_that_gave_it_as_hearsay(subscriber: Subscriber) -> None:
