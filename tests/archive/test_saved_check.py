@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 from warcio.archiveiterator import ArchiveIterator
 
-from aggregator.archive import saved_check
 from aggregator.archive.saved_check import Recording, SavedResponse
 from aggregator.errors import BadInput
 from aggregator.text.files import save
@@ -23,6 +22,11 @@ def save_sample(path: Path) -> Recording:
     recording.answers[URL] += ["timeout", SavedResponse(302, {"location": "/se%C3%B1ora"}, b""), page]
     save(path, recording.to_warc(path.name))
     return recording
+
+
+def make_gzip_bomb(size_mib: int) -> bytes:
+    """The start of a WARC file, followed by so many zeros."""
+    return gzip.compress(b"WARC/1.0") + gzip.compress(bytes(1 << 20)) * size_mib
 
 
 def describe(recording: Recording) -> list[object]:
@@ -60,27 +64,24 @@ def test_a_cut_or_changed_file_is_rejected_or_has_the_same_pages(tmp_path: Path,
         (b"", "no WARC file"),
         (gzip.compress(gzip.compress(b"WARC/1.0")), "no WARC file"),
         (b"WARC/1.0\r\nWARC-Type: warcinfo\r\nContent-Length: 0\r\n\r\n", "damaged, or is no saved check"),
-        (gzip.compress(b"WARC/1.0" + bytes(2 << 20)), "more than 1 MiB"),
+        (make_gzip_bomb(65), "more than 64 MiB"),
     ],
     ids=["empty", "nested", "foreign", "oversized"],
 )
-def test_another_file_gets_a_clear_error(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, data: bytes, reason: str
-) -> None:
-    monkeypatch.setattr(saved_check, "MAX_BYTES", 1 << 20)
+def test_another_file_gets_a_clear_error(tmp_path: Path, data: bytes, reason: str) -> None:
     (tmp_path / "file").write_bytes(data)
     with pytest.raises(BadInput, match=reason):
         Recording.load(tmp_path / "file")
 
 
-def test_an_oversized_file_is_not_unpacked_to_its_end(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(saved_check, "MAX_BYTES", 1000)
-    (tmp_path / "file").write_bytes(gzip.compress(b"WARC/1.0" + bytes(4_000_000)))
-    with allocating_less_than(2_000_000), pytest.raises(BadInput, match="more than"):
+def test_an_oversized_file_is_not_unpacked_to_its_end(tmp_path: Path) -> None:
+    (tmp_path / "file").write_bytes(make_gzip_bomb(300))
+    with allocating_less_than(150_000_000), pytest.raises(BadInput, match="more than"):
         Recording.load(tmp_path / "file")
 
 
-def test_a_check_that_would_be_too_large_to_load_is_not_saved(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(saved_check, "MAX_BYTES", 10)
+def test_a_check_that_would_be_too_large_to_load_is_not_saved() -> None:
+    recording = Recording()
+    recording.answers[URL] += [SavedResponse(200, {}, bytes(1 << 20))] * 65
     with pytest.raises(BadInput, match="save the check of fewer sites"):
-        save_sample(tmp_path / "check.warc")
+        recording.to_warc("check.warc")

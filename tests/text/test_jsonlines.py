@@ -45,16 +45,11 @@ def test_deep_nesting_is_a_bad_line() -> None:
     assert line.fields is None
 
 
-def test_an_overlong_line_is_skipped_and_the_next_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(jsonlines, "MAX_LINE_BYTES", 10)
-    lines = list(jsonlines.load(io.BytesIO(b'{"id": "' + b"x" * 95 + b'"}\n{"id": 2}\n{"id":789}')))
+def test_an_overlong_line_is_skipped_and_the_next_is_read() -> None:
+    longest = b'{"id":789}'.rjust(16_777_216)
+    lines = list(jsonlines.load(io.BytesIO(b'{"id": "%b"}\n{"id": 2}\n%b' % (b"x" * 35_000_000, longest))))
     assert [line.fields for line in lines] == [None, {"id": 2}, {"id": 789}]
-    assert lines[0].error == "line 1 is longer than the limit of 10 bytes; shorten it"
-
-
-def test_a_line_of_twenty_megabytes_is_not_parsed() -> None:
-    (line,) = jsonlines.load(io.BytesIO(b'{"id": "' + b"x" * 20_000_000 + b'"}'))
-    assert line.fields is None
+    assert lines[0].error == "line 1 is longer than the limit of 16,777,216 bytes; shorten it"
 
 
 def test_get_text_returns_a_string_or_raises() -> None:

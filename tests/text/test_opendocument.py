@@ -29,18 +29,17 @@ def read_rows(path):
         return list(sheet)
 
 
-def test_a_spreadsheet_of_exactly_the_limit_is_read(tmp_path, monkeypatch):
+def test_a_spreadsheet_that_declares_exactly_the_limit_is_read(tmp_path):
     path = tmp_path / "stories.ods"
-    monkeypatch.setattr(opendocument, "MAX_CONTENT_BYTES", write_spreadsheet(path, 1000))
+    write_spreadsheet(path, 1000, 268_435_456)
     assert read_rows(path) == [["Ferry"]] * 1000
 
 
 @pytest.mark.parametrize(
     ("declared_bytes", "message"),
-    [(None, "stories.ods' is larger than the limit of 100,000 bytes"), (1000, "is not a readable workbook")],
+    [(268_435_457, "stories.ods' is larger than the limit of 268,435,456 bytes"), (1000, "is not a readable workbook")],
 )
-def test_an_oversized_spreadsheet_is_refused_whatever_size_it_declares(tmp_path, monkeypatch, declared_bytes, message):
-    monkeypatch.setattr(opendocument, "MAX_CONTENT_BYTES", 100_000)
+def test_a_spreadsheet_that_declares_too_much_or_too_little_is_not_unpacked(tmp_path, declared_bytes, message):
     path = tmp_path / "stories.ods"
     size_bytes = write_spreadsheet(path, 50_000, declared_bytes)
     with allocating_less_than(size_bytes / 4), pytest.raises(BadInput, match=message):
