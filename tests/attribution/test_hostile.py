@@ -54,12 +54,9 @@ def test_a_short_fragment_gives_correct_offsets(attributor: Attributor, text: st
 
 
 @pytest.mark.parametrize("field", ["title", "body"])
-def test_a_credit_beyond_the_length_limit_is_not_read(
-    attributor: Attributor, field: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_credit_beyond_the_length_limit_is_not_read(attributor: Attributor, field: str) -> None:
     credit = "The ferry is late, she told TMZ. "
-    monkeypatch.setattr(reading, "MAX_TEXT", len(credit))
-    texts = {"title": "", "body": "", field: credit + credit.replace("TMZ", "Vogue")}
+    texts = {"title": "", "body": "", field: credit + "It rained all day. " * 15_000 + credit.replace("TMZ", "Vogue")}
     assert len(attributor.attributions(**texts)) == 1
 
 
@@ -69,16 +66,14 @@ def test_only_the_first_names_of_each_kind_are_compared(
 ) -> None:
     drop_overlaps = Mock(wraps=sighting._drop_overlaps)
     monkeypatch.setattr(sighting, "_drop_overlaps", drop_overlaps)
-    monkeypatch.setattr(sighting, "MAX_SIGHTINGS", 5)
-    sighting.OutletFinder(outlets).sightings(Passage("body", text * 50))
+    sighting.OutletFinder(outlets).sightings(Passage("body", text * 1200))
     (compared,) = drop_overlaps.call_args.args
-    assert 5 <= len(compared) <= 10  # "Fox 5" is found as a station and as a network
+    assert 500 <= len(compared) <= 1000  # "Fox 5" is found as a station and as a network
 
 
-def test_the_number_of_names_of_all_kinds_is_limited(outlets: Outlets, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sighting, "MAX_SIGHTINGS", 5)
-    passage = Passage("body", "She told TMZ. See ferry.com. " * 50)
-    assert len(sighting.OutletFinder(outlets).sightings(passage)) == 5
+def test_the_number_of_names_of_all_kinds_is_limited(outlets: Outlets) -> None:
+    passage = Passage("body", "She told TMZ. See ferry.com. " * 600)
+    assert len(sighting.OutletFinder(outlets).sightings(passage)) == 500
 
 
 def test_the_number_of_unlisted_outlets_is_limited(outlets: Outlets) -> None:

@@ -21,16 +21,17 @@ def download() -> AsyncMock:
     return AsyncMock(return_value=Response(URL, body=bytes(100)))
 
 
-def request_script(download: AsyncMock, times: int) -> None:
-    """Let one page request the same script several times."""
-    request = Mock(url=URL, resource_type="script", method="GET", headers={}, post_data_buffer=None)
+def request_resource(download: AsyncMock, times: int, resource_type: str = "script") -> None:
+    """Let one page request the same URL several times. Only a script is cached."""
+    request = Mock(url=URL, resource_type=resource_type, method="GET", headers={}, post_data_buffer=None)
     request.is_navigation_request.return_value = False
     loader = ResourceLoader(Mock(engine=Mock(download_async=download)))
     router = PageRouter(HtmlResponse("https://news.example/"), loader)
 
     async def answer_all() -> None:
+        route = AsyncMock(request=request)
         for _ in range(times):
-            await router.answer(AsyncMock(request=request))
+            await router.answer(route)
 
     asyncio.run(answer_all())
 
@@ -40,15 +41,13 @@ def test_scripts_are_cached_only_up_to_a_total_size(
     download: AsyncMock, monkeypatch: pytest.MonkeyPatch, cache_bytes: int, downloads: int
 ) -> None:
     monkeypatch.setattr(resources, "MAX_CACHE_BYTES", cache_bytes)
-    request_script(download, 3)
+    request_resource(download, 3)
     assert download.await_count == downloads
 
 
-def test_the_number_of_requests_of_a_page_is_limited(download: AsyncMock, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(resources, "MAX_CACHE_BYTES", 0)
-    monkeypatch.setattr(resources, "MAX_REQUESTS", 3)
-    request_script(download, 5)
-    assert download.await_count == 3
+def test_the_number_of_requests_of_a_page_is_limited(download: AsyncMock) -> None:
+    request_resource(download, 120, "xhr")
+    assert download.await_count == 100
 
 
 def test_a_page_that_is_too_large_after_rendering_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -19,7 +19,6 @@ from tests.support.silent_server import SHORT_TIMEOUT_S, before_default_timeout,
 pytestmark = before_default_timeout
 
 PNG = b"\x89PNG\r\n\x1a\n"
-HUGE_PICTURE = PNG + bytes(20_000_000)
 
 
 @pytest.fixture
@@ -50,13 +49,10 @@ def add_redirects(site: MockSite, path: str, count: int, body: bytes) -> None:
     site.responses[path] = MockResponse(body)
 
 
-def test_an_oversized_picture_is_not_read_to_its_end(
-    site: MockSite, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(pictures, "MAX_BYTES", 1000)
-    site.responses["/a.png"] = MockResponse(HUGE_PICTURE, has_validators=False)
+def test_an_oversized_picture_is_not_read_to_its_end(site: MockSite, tmp_path: Path) -> None:
+    site.responses["/a.png"] = MockResponse(PNG + bytes(40_000_000), has_validators=False)
     cache = make_cache(tmp_path, site.address)
-    with allocating_less_than(len(HUGE_PICTURE) / 2):
+    with allocating_less_than(20_000_000):
         assert asyncio.run(cache.get(site.url("/a.png"))) is None
 
 
@@ -113,10 +109,9 @@ def test_a_check_of_robots_txt_leaves_out_a_host_that_never_answers(
     assert robots_check.check_robots(make_config(silent_address), [f"http://{silent_address}/story"]) == {}
 
 
-def test_an_oversized_response_of_an_api_is_refused(site: MockSite, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(single_request, "MAX_BYTES", 1 << 20)
-    site.put("/api", " " * ((1 << 20) + 1))
-    with pytest.raises(ConnectionError, match="more than 1 MiB"):
+def test_an_oversized_response_of_an_api_is_refused(site: MockSite) -> None:
+    site.responses["/api"] = MockResponse(bytes((64 << 20) + 1), has_validators=False)
+    with pytest.raises(ConnectionError, match="more than 64 MiB"):
         ApiEndpoint(make_config(site.address), site.url("/api")).get({})
 
 

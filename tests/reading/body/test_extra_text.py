@@ -70,6 +70,7 @@ def test_a_promoted_gallery_with_its_own_title_is_ignored() -> None:
     assert story.extra_text == ""
 
 
-def test_the_text_of_embedded_posts_is_cut(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("aggregator.reading.body.extra_text.MAX_CHARS", 20)
-    assert extract_story(make_article(body=BODY + INSTAGRAM)).extra_text == POST[:20]
+def test_the_text_of_embedded_posts_is_cut() -> None:
+    long_post = f"{POST} " * 600
+    story = extract_story(make_article(body=BODY + INSTAGRAM.replace(POST, long_post)))
+    assert story.extra_text == long_post[:50_000]

@@ -90,15 +90,11 @@ def test_a_sitemap_with_too_many_urls_keeps_its_newest_wherever_they_are(monkeyp
     assert messages == ["only the newest 20 of its 100 URLs are read, which is the limit for a sitemap"]
 
 
-def test_a_plain_sitemap_with_too_many_urls_keeps_both_ends(monkeypatch):
-    monkeypatch.setattr(sitemaps, "MAX_PAGES", 4)
-    sitemap, messages = parse(parse_sitemap, "\n".join(f"{URL}/{number}" for number in range(10)))
-    assert (list_ages(sitemap.links), len(messages)) == ([0, 1, 8, 9], 1)
-
-
-def test_a_sitemap_is_read_only_up_to_the_limit_of_the_protocol():
-    _, messages = parse(parse_sitemap, "\n".join(f"{URL}/{number}" for number in range(50_001)))
-    assert any("50,000" in message for message in messages)
+def test_a_plain_sitemap_with_too_many_urls_keeps_both_ends():
+    numbers = [0] + [1] * 24_999 + [2] * 10 + [3] * 24_999 + [4]
+    sitemap, (message,) = parse(parse_sitemap, "\n".join(f"{URL}/{number}" for number in numbers))
+    assert list_ages(sitemap.links) == [0, 1, 3, 4]
+    assert "only 50,000 of its 50,010 URLs" in message
 
 
 def test_the_limit_for_the_links_of_a_source_is_named():
@@ -108,9 +104,8 @@ def test_the_limit_for_the_links_of_a_source_is_named():
 
 
 def test_a_source_that_just_fits_names_no_limit(monkeypatch):
-    monkeypatch.setattr(feeds, "MAX_ENTRIES", 10)
-    monkeypatch.setattr(sitemaps, "MAX_PAGES", 10)
-    assert parse(feeds.parse_feed, make_rss(range(10)))[1] == parse(parse_sitemap, make_sitemap(range(10)))[1] == []
+    monkeypatch.setattr(sitemaps, "MAX_PAGES", 10)  # 50,000 entries take a second or more
+    assert parse(feeds.parse_feed, make_rss(range(500)))[1] == parse(parse_sitemap, make_sitemap(range(10)))[1] == []
 
 
 def test_splitting_a_feed_loses_nothing(rng):
@@ -157,17 +152,11 @@ def test_a_sitemap_whose_entries_are_not_closed_keeps_its_first_urls(monkeypatch
     assert "only its first 20 URLs" in message
 
 
-def test_only_the_first_links_of_a_listing_are_read(monkeypatch):
-    monkeypatch.setattr(listings, "MAX_ANCHORS", 10)
-    listing, (message,) = parse(listings.parse_listing, "".join(f'<a href="/{number}">x</a>' for number in range(20)))
-    assert list_ages(listing.links) == list(range(10))
-    assert "only the first 10 of its 20 links" in message
-
-
-def test_a_listing_with_very_many_links_is_not_read_to_its_end():
-    listing, (message,) = parse(listings.parse_listing, '<a href="/1">x</a>' * 30_000 + '<a href="/2">x</a>')
-    assert list_ages(listing.links) == [1]
-    assert "of its 30,001 links" in message
+def test_only_the_first_links_of_a_listing_are_read():
+    markup = '<a href="/0">x</a>' * 19_999 + '<a href="/1">x</a><a href="/2">x</a>'
+    listing, (message,) = parse(listings.parse_listing, markup)
+    assert list_ages(listing.links) == [0, 1]
+    assert "only the first 20,000 of its 20,001 links" in message
 
 
 def test_the_number_of_links_in_the_json_of_a_listing_is_limited():
