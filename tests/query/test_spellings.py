@@ -76,22 +76,22 @@ def test_a_spelling_is_never_another_word_or_number(one, other, is_same):
 
 
 def test_a_query_of_many_words_gets_no_more_than_the_maximum_number_of_spellings():
-    assert len(list_spellings(add_spellings(Words("bakeoff " * 100)))) == MAX_SPELLINGS
+    assert len(list_spellings(add_spellings(Words("bakeoff " * 100)))) == 200
 
 
-@pytest.mark.parametrize(("limit", "word"), [("MAX_REGIONAL_FORMS", "colour"), ("MAX_SENSE_FORMS", "dating")])
-def test_no_further_forms_are_added_when_their_limit_is_reached(monkeypatch, limit, word):
-    monkeypatch.setattr(spellings, "MAX_SPELLINGS", 0)
-    assert add_spellings(Words(word)) != Words(word)
-    monkeypatch.setattr(spellings, limit, 0)
-    assert add_spellings(Words(word)) == Words(word)
+@pytest.mark.parametrize("word", ["colour", "dating"])
+def test_no_further_forms_are_added_when_their_limit_is_reached(monkeypatch, word):
+    monkeypatch.setattr(spellings, "MAX_SPELLINGS", 0)  # so that only regional forms and those of a sense are added
+    first, *_, last = add_spellings(And((Words(word),) * 100)).parts
+    assert first != Words(word)
+    assert last == Words(word)
 
 
-@pytest.mark.parametrize(("limit", "word"), [("MAX_DEPTH", "colour"), ("MAX_SENSE_DEPTH", "dating")])
-def test_a_word_that_is_nested_too_deeply_stays_as_it_is(monkeypatch, limit, word):
+@pytest.mark.parametrize(("depth", "word"), [(19, "colour"), (15, "dating")])
+def test_a_word_that_is_nested_too_deeply_stays_as_it_is(monkeypatch, depth, word):
     monkeypatch.setattr(spellings, "MAX_SPELLINGS", 0)
     node = Words(word)
-    for _ in range(getattr(spellings, limit) + 1):
+    for _ in range(depth):
         node = Weighted(node, 2)
     assert add_spellings(node) == node
 

@@ -64,11 +64,11 @@ def test_a_list_of_too_many_names_is_taken_as_plain_words() -> None:
     assert f"more than {MAX_TERMS} terms" in parse(names).notes[0]
 
 
-def test_a_long_value_of_a_field_is_not_turned_into_a_pattern(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_long_value_of_a_field_is_not_turned_into_a_pattern() -> None:
     assert keyword_patterns.keyword_pattern(Exact("section", "Real News"))
-    assert keyword_patterns.keyword_pattern(Exact("section", "1" * (keyword_patterns.MAX_VALUE_CHARS + 1))) is None
-    monkeypatch.setattr(keyword_patterns, "MAX_PATTERN_CHARS", 10)
-    assert keyword_patterns.keyword_pattern(Exact("section", "Real News")) is None
+    assert keyword_patterns.keyword_pattern(Exact("section", "1" * 80))
+    assert keyword_patterns.keyword_pattern(Exact("section", "1" * 81)) is None
+    assert keyword_patterns.keyword_pattern(Exact("section", "a" * 80)) is None  # the pattern lists every accent
 
 
 def test_a_long_phrase_is_not_looked_up_in_the_headlines() -> None:

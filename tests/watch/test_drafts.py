@@ -37,10 +37,17 @@ def test_a_future_day_cannot_be_sent(service):
         send_draft(service, TODAY + DAY)
 
 
-def test_only_known_events_are_clipped_and_only_up_to_the_limit(service, monkeypatch):
-    monkeypatch.setattr("aggregator.watch.drafts.MAX_KEPT_EVENTS", 1)
-    change_clips(service, ["unknown", QUAY.id, PORT.id])
-    assert list(load_edits(service.index, TODAY).added) == [QUAY.id]
+def store_events(service, count):
+    """Store stories that are each an event of their own, and return their ids."""
+    stories = [make_outlet_story(f"site{number}") for number in range(count)]
+    service.index.put(stories)
+    return [story.id for story in stories]
+
+
+def test_only_known_events_are_clipped_and_only_up_to_the_limit(service):
+    ids = store_events(service, 31)
+    change_clips(service, ["unknown", *ids])
+    assert list(load_edits(service.index, TODAY).added) == ids[:30]
 
 
 def test_a_clip_that_is_already_in_a_digest_is_not_offered_again(service):
@@ -48,10 +55,9 @@ def test_a_clip_that_is_already_in_a_digest_is_not_offered_again(service):
     assert unused_clips(service, [QUAY.id, PORT.id]) == [PORT.id]
 
 
-def test_a_clip_that_must_fit_is_refused_by_a_full_digest(service, monkeypatch):
-    for module in ("watch.drafts", "digest.edits"):
-        monkeypatch.setattr(f"aggregator.{module}.MAX_KEPT_EVENTS", 1)
-    change_clips(service, [QUAY.id], must_fit=True)
+def test_a_clip_that_must_fit_is_refused_by_a_full_digest(service):
+    ids = store_events(service, 30)
+    change_clips(service, ids, must_fit=True)
     with pytest.raises(BadInput, match="drop one first"):
         change_clips(service, [PORT.id], must_fit=True)
-    assert list(load_edits(service.index, TODAY).added) == [QUAY.id]
+    assert list(load_edits(service.index, TODAY).added) == ids

@@ -93,10 +93,11 @@ def test_an_unknown_watch_raises_an_error(index: Index) -> None:
             function(index, "nobody")
 
 
-def test_the_number_of_watches_is_limited(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("aggregator.watch.store.MAX_WATCHES", 1)
+def test_the_number_of_watches_is_limited(index: Index) -> None:
+    for number in range(499):
+        index.put_entry(WATCH_KIND, f"watch-{number}", {}, None)  # `add_watch` would list all entries each time
     add_watch(index, WATCH)
-    with pytest.raises(BadInput, match="limit of 1 watches"):
+    with pytest.raises(BadInput, match="limit of 500 watches"):
         add_watch(index, replace(WATCH, name="second"))
 
 

@@ -84,9 +84,8 @@ def test_many_documents_are_written_in_several_requests(server, client, monkeypa
     assert list_batch_sizes(client.bulk, "operations") == [2, 2, 1]
 
 
-def test_large_documents_are_written_in_several_requests(server, client, monkeypatch):
-    monkeypatch.setattr(writes, "MAX_REQUEST_BYTES", 2500)
-    writes.bulk_write(server, make_actions(5, "x" * 1000))
+def test_large_documents_are_written_in_several_requests(server, client):
+    writes.bulk_write(server, make_actions(5, "x" * 3_000_000))
     assert list_batch_sizes(client.bulk, "operations") == [2, 2, 1]
 
 

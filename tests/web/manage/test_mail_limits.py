@@ -83,16 +83,15 @@ def test_without_web_address_only_trusted_domains_are_accepted(index: Index, set
     assert get_only_watch(index).unconfirmed == ()
 
 
-def test_each_key_has_a_daily_limit_of_tests(
-    user: FormUser, colleague: FormUser, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(mail_limits, "DAILY_LIMIT", 3)
+def test_each_key_has_a_daily_limit_of_tests(user: FormUser, colleague: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
-    page = user.press(save_watch(user, "ada@example.org, bo@example.org", shared="on"), "Send a test")
-    assert "3 test messages a day" in get_notices(user.press(page, "Send a test", 429))
-    assert len(mailbox.mails) == 2
+    page = save_watch(user, ", ".join(f"reader{number}@example.org" for number in range(7)), shared="on")
+    for _ in range(2):
+        page = user.press(page, "Send a test")
+    assert "20 test messages a day" in get_notices(user.press(page, "Send a test", 429))
+    assert len(mailbox.mails) == 14
     colleague.press(colleague.open("/watches"), "Send a test")
-    assert len(mailbox.mails) == 4
+    assert len(mailbox.mails) == 21
 
 
 def test_each_key_has_a_daily_limit_of_confirmation_mails(
