@@ -165,7 +165,8 @@ def test_a_word_that_is_not_meant_as_a_title_still_counts(index: Index, query: s
         ("hollywood dentist Ivo Rell", ("actor",), "hollywood dentist"),
         ("nurse Sir Ivo Rell", ("actor",), "nurse"),
         ("biographer Ivo Rell", ("comedian",), "biographer"),
-        ("surgeon Xolvia Brackwith", ("surgeon",), "surgeon"),
+        ("chef Xolvia Brackwith", ("actor",), ""),  # she is not listed, so it may be her occupation
+        ("chef Peter Brackwith", ("actor",), ""),
         ("singer Ivo Rell", ("actor",), ""),
         ("Senator Ivo Rell", ("actor",), ""),
         ("celebrity chef Ivo Rell", ("chef",), ""),
