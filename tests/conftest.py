@@ -118,6 +118,24 @@ def small_gazetteer(small_gazetteer_dir: Path, monkeypatch: pytest.MonkeyPatch) 
 
 
 @pytest.fixture
+def small_gazetteer_in_commands(
+    small_gazetteer: None,
+    small_gazetteer_dir: Path,
+    tmp_path_factory: pytest.TempPathFactory,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Use the small gazetteer in new processes too. With its own people, each project would rebuild the large one."""
+    folder = tmp_path_factory.mktemp("startup")
+    (folder / "sitecustomize.py").write_text(
+        "from pathlib import Path\n"
+        "from aggregator.people.gazetteer import loading\n"
+        f"loading.DATA = Path({str(small_gazetteer_dir)!r})\n",
+        encoding="utf-8",
+    )
+    monkeypatch.setenv("PYTHONPATH", str(folder), prepend=os.pathsep)
+
+
+@pytest.fixture
 def index(tmp_path: Path) -> Iterator[Index]:
     """An empty embedded index."""
     with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:

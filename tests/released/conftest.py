@@ -10,6 +10,8 @@ import pytest
 
 from tests.support.releases import RELEASES_DIR
 
+FIRST_RELEASE = "9409b2a"
+
 
 @pytest.fixture(scope="session", params=sorted(folder.name for folder in RELEASES_DIR.iterdir()))
 def release(request: pytest.FixtureRequest) -> Path:
@@ -18,8 +20,13 @@ def release(request: pytest.FixtureRequest) -> Path:
 
 
 @pytest.fixture
-def project(release: Path, tmp_path: Path) -> Path:
-    """A project of the release, with everything that it stored."""
+def project(request: pytest.FixtureRequest, release: Path, tmp_path: Path) -> Path:
+    """A project of the release, with everything that it stored.
+
+    All projects have the same people of their own, so only that of the first release gets the large gazetteer.
+    """
+    if release.name != FIRST_RELEASE:
+        request.getfixturevalue("small_gazetteer_in_commands")
     with tarfile.open(release / "project.tar.xz") as archive:
         archive.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
         archive.extractall(tmp_path / "project")

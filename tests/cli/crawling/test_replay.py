@@ -1,5 +1,6 @@
 """`aggregator replay`."""
 
+import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -8,11 +9,13 @@ import pytest
 from aggregator.archive.runs import ArchiveWriter, run_name, unfinished_files
 from aggregator.config import Config
 from aggregator.model import Page
+from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.journal import Journal
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
+from tests.support.small_gazetteer_stage import get_gazetteer_dir
 
 NOW = datetime(2026, 11, 23, 9, tzinfo=UTC)
 
@@ -73,9 +76,12 @@ def test_an_empty_quarantine_has_nothing_to_replay(run: CliRunner, unfinished_ru
 
 
 def test_the_index_is_tagged_again_without_an_archive(
-    run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
+    run: CliRunner, data_dir: Path, small_gazetteer_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     fill_index(data_dir / "index", make_cli_stories())
+    gazetteer_dir = shutil.copytree(small_gazetteer_dir, get_gazetteer_dir(Config.load().people_file))
+    monkeypatch.setattr(loading, "DATA", gazetteer_dir)
+    monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.support.small_gazetteer_stage.SmallGazetteerPeople")
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
     run("replay", "--only", "people")
     Journal(Config.load().people_file).write(Add("Dr. Quillfeather"))  # unlike `people add`, it updates no story
