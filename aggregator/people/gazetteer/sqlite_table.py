@@ -11,6 +11,7 @@ from typing import Any, TypeVar, cast
 import msgspec
 
 Value = TypeVar("Value")
+PAGE_CACHE_KIB = 256  # SQLite's default is eight times that, which a table that is read only once would fill
 
 
 def write_table(connection: sqlite3.Connection, name: str, table: Mapping[str, Any]) -> None:
@@ -29,6 +30,7 @@ class ReadOnlyDatabase:
         self._connection = sqlite3.connect(uri, uri=True, check_same_thread=False)
         self._lock = Lock()
         weakref.finalize(self, self._connection.close)
+        self._connection.execute(f"PRAGMA cache_size = -{PAGE_CACHE_KIB}")
 
     def fetch_one(self, sql: str, *parameters: str) -> Any:
         """The first row of the result, or None."""
