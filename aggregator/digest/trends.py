@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Callable, Collection
 from datetime import datetime, timedelta
-from itertools import islice
 from typing import NamedTuple
 
 from aggregator.digest.edition import Comeback, NewName, Trend
@@ -92,14 +91,14 @@ def find_new_names(index: Index, day: DayStories, is_known: Callable[[str], bool
             printed[normalize_name(person.name)][story.id] = _PrintedName(person.name, story)
     candidates = [_build_new_name(by_story.values()) for by_story in printed.values() if len(by_story) >= MIN_STORIES]
     candidates.sort(key=lambda candidate: (-candidate.stories, candidate.name))
-    new_names = (
+    unknown = [
         candidate
         for candidate in candidates[:MAX_CANDIDATES]
-        if len(candidate.outlets) >= MIN_OUTLETS
-        and not is_known(candidate.name)
-        and _is_new(index, day, candidate.name)
-    )
-    return tuple(islice(new_names, MAX_NEW_NAMES))
+        if len(candidate.outlets) >= MIN_OUTLETS and not is_known(candidate.name)
+    ]
+    old_names = _find_old_names(index, day, [normalize_name(candidate.name) for candidate in unknown])
+    new_names = [candidate for candidate in unknown if normalize_name(candidate.name) not in old_names]
+    return tuple(new_names[:MAX_NEW_NAMES])
 
 
 def _last_published(index: Index, day: DayStories, person: str) -> datetime | None:
@@ -116,6 +115,10 @@ def _build_new_name(printed: Collection[_PrintedName]) -> NewName:
     return NewName(most_common, len(printed), tuple(sorted(outlets)))
 
 
-def _is_new(index: Index, day: DayStories, name: str) -> bool:
-    query = And((Exact("name", name), Between(None, day.start)))
-    return index.search(Search(query, limit=0)).total < MIN_STORIES
+def _find_old_names(index: Index, day: DayStories, names: Collection[str]) -> set[str]:
+    """Return those of the normalised names that several stories printed before this day."""
+    if not names:
+        return set()
+    query = And((any_of(Exact("name", name) for name in names), Between(None, day.start)))
+    buckets = index.top_values(query, "name", len(names), among=names)
+    return {bucket.value for bucket in buckets if bucket.stories >= MIN_STORIES}
