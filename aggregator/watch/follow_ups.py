@@ -60,7 +60,9 @@ def _reports_same_relative(story: Story, earlier: Story) -> bool:
 
 
 def _relatives(story: Story) -> set[str]:
-    return {word[0] for word in section_pattern("grammar.txt", "other person").finditer(story.title.lower())}
+    """Return the words for other people in a headline, without those of a background such as "after her mother"."""
+    news = section_pattern("grammar.txt", "background").split(story.title.lower())[0]
+    return {word[0] for word in section_pattern("grammar.txt", "other person").finditer(news)}
 
 
 def _major_mentions(story: Story) -> list[HappeningMention]:

@@ -65,7 +65,12 @@ def test_a_fact_is_sent_once_after_its_rumour(subscriber: Subscriber, before: st
 
 
 @pytest.mark.parametrize(
-    ("later", "is_new"), [("dies: actress and brewer's daughter was 34", False), ("dies at 70", True)]
+    ("later", "is_new"),
+    [
+        ("dies: actress and brewer's daughter was 34", False),
+        ("dies at 70", True),
+        ("dies at 70, a day after a daughter", True),
+    ],
 )
 def test_a_death_that_was_announced_as_a_relatives_is_not_new(later: str, is_new: bool) -> None:
     first = make_report("first", f"{TAVIAN.name}'s daughter found dead at 34")
