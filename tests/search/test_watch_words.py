@@ -177,7 +177,8 @@ def test_a_word_that_is_not_meant_as_a_title_still_counts(index: Index, query: s
 def test_an_occupation_outside_entertainment_is_dropped_only_if_the_person_has_it(query, occupations, required):
     words = query.split()
     names = NameRecogniser(Gazetteer.of([Entry.of("ivo-rell", "Ivo Rell", (), occupations=occupations)]))
-    titles = find_titles(words, names.find_names(words), names.occupations)
+    known = names.find_names(words)
+    titles = find_titles(words, [*known, *names.find_unknown_names(words, known)], names.occupations)
     assert [word for position, word in enumerate(words[:-2]) if position not in titles] == required.split()
 
 
