@@ -62,13 +62,14 @@ def get_spellings(gazetteer: Gazetteer) -> Spellings:
 
 
 def preload_tables(gazetteer: Gazetteer) -> None:
-    """Read the tables that a tagger queries for every word from the cache file into memory."""
+    """Read the tables that a tagger queries for every word from the cache file into memory.
+
+    The aliases' ids and the links stay in the file. They take 10 MiB, and are needed only for a name that was found.
+    """
     tables = get_spellings(gazetteer)
-    gazetteer.derived.ties = in_memory(gazetteer.link_index)
     gazetteer.derived.spellings = replace(
         tables,
         forms=in_memory(tables.forms),
-        ids_by_alias=in_memory(tables.ids_by_alias),
         first_names=in_memory(tables.first_names),
         surnames=in_memory(tables.surnames),
         headline_names=in_memory(tables.headline_names),
