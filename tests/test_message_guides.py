@@ -23,6 +23,7 @@ from tests.support.project import wait_until
 from tests.support.stories import unique_body
 from tests.support.waiting import WAIT_LIMIT_S
 
+pytestmark = pytest.mark.usefixtures("small_gazetteer_in_commands")
 HEADLINE = "Odessa Quill opens a bakery by the harbour"
 SERVE = "aggregator serve --schedule"
 

@@ -4,6 +4,8 @@ import re
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+import pytest
+
 from tests.support.console_examples import Shell
 from tests.support.forked import ROOT
 from tests.support.mock_site import MockSite
@@ -11,6 +13,7 @@ from tests.support.noon import find_zone_at_noon
 from tests.support.pages import TITLE, make_article
 from tests.support.project import Project
 
+pytestmark = pytest.mark.usefixtures("small_gazetteer_in_commands")
 PAGE = (ROOT / "docs" / "troubleshooting.md").read_text(encoding="utf-8")
 COMMANDS = [*re.findall(r"^aggregator .+", PAGE, re.MULTILINE), *re.findall(r"`(aggregator watch [^`]+)`", PAGE)]
 HEADLINE = "Nova Vale buys the lighthouse on the island"

@@ -99,7 +99,7 @@ def test_installing_from_git_gives_the_same_files_as_the_wheel(
         author = ("-c", "user.name=Ada", "-c", "user.email=ada@example.org")
         subprocess.run(["git", *author, *command], cwd=source, check=True)
     environment = VirtualEnv(tmp_path / "venv")
-    environment.install(f"git+file://{source}")
+    environment.install("--no-compile", f"git+file://{source}")
     assert _read_installed_files(environment) == _read_installed_files(installed)
     assert len(_read_installed_files(installed)) > 500
     assert "0 stories" in environment.run("aggregator", "search", cwd=tmp_path)

@@ -14,6 +14,7 @@ from tests.support.mock_site import MockSite
 from tests.support.pages import make_article
 from tests.support.project import Project, wait_until
 
+pytestmark = pytest.mark.usefixtures("small_gazetteer_in_commands")
 LIMIT_S = 120
 HANGING_SPIDER = """
 import os, pathlib, signal, threading

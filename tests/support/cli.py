@@ -61,7 +61,7 @@ class CliRunner:
 def run_in_subprocess(folder: Path, *arguments: str, **settings: str) -> "subprocess.CompletedProcess[str]":
     """Run a command in a separate process, in *folder*. It inherits no settings from the environment."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))}
-    environment["PYTHONPATH"] = os.pathsep.join(filter(None, (str(forked.ROOT), os.environ.get("PYTHONPATH"))))
+    environment["PYTHONPATH"] = forked.make_python_path()
     environment.update({f"AGGREGATOR_{name}": value for name, value in settings.items()})
     return forked.run(arguments, folder, environment)
 

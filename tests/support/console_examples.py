@@ -60,7 +60,7 @@ class Shell:
         self.environment = {
             name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))
         }
-        self.environment["PYTHONPATH"] = str(forked.ROOT)
+        self.environment["PYTHONPATH"] = forked.make_python_path()
         self.environment.update({f"AGGREGATOR_{name}": value for name, value in settings.items()})
 
     def check(self, example: Example) -> None:

@@ -120,6 +120,12 @@ def run(
         return subprocess.CompletedProcess(arguments, status, _read_text(stdout), _read_text(stderr))
 
 
+def make_python_path(*folders: Path) -> str:
+    """Return a PYTHONPATH of these folders and the checkout, followed by what a fixture has put there."""
+    paths = (*map(str, folders), str(ROOT), os.environ.get("PYTHONPATH"))
+    return os.pathsep.join(filter(None, paths))
+
+
 def _read_text(file: IO[bytes]) -> str:
     file.seek(0)
     return file.read().decode()
@@ -152,10 +158,11 @@ def _server_socket() -> str:
 
 
 def _start_server(listener: int) -> "subprocess.Popen[bytes]":
+    ignored = ("AGGREGATOR_", "SCRAPY_", "PYTHONPATH")  # the server outlives the test that has set them
     return subprocess.Popen(
         [sys.executable, "-m", "tests.support.forked", str(listener)],
         cwd=ROOT,
-        env={name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))},
+        env={name: value for name, value in os.environ.items() if not name.startswith(ignored)},
         pass_fds=[listener],
         stdin=subprocess.PIPE,
         stdout=subprocess.DEVNULL,

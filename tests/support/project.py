@@ -18,7 +18,7 @@ from aggregator.index import open_index
 from aggregator.model import PageRecord, Story
 from aggregator.query.nodes import Everything
 from aggregator.text.urls import canonical
-from tests.support.forked import ForkedProcess
+from tests.support.forked import ForkedProcess, make_python_path
 from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[2]
@@ -121,7 +121,7 @@ class Project:
             **settings,
         }
         environment = {f"AGGREGATOR_{name}": value for name, value in values.items()}
-        environment["PYTHONPATH"] = f"{self.folder}{os.pathsep}{ROOT}"
+        environment["PYTHONPATH"] = make_python_path(self.folder)
         return environment
 
     def run(self, *arguments: str, file_bytes: int = 0, **settings: str) -> CommandResult:
