@@ -167,6 +167,7 @@ def test_a_word_that_is_not_meant_as_a_title_still_counts(index: Index, query: s
         ("biographer Ivo Rell", ("comedian",), "biographer"),
         ("chef Xolvia Brackwith", ("actor",), ""),  # she is not listed, so it may be her occupation
         ("chef Peter Brackwith", ("actor",), ""),
+        ("chef Ivo Rell", ("other",), ""),
         ("singer Ivo Rell", ("actor",), ""),
         ("Senator Ivo Rell", ("actor",), ""),
         ("celebrity chef Ivo Rell", ("chef",), ""),
