@@ -15,13 +15,14 @@ from aggregator.index import Index
 from aggregator.model import to_dict
 from aggregator.schedule.job import CRAWL
 from aggregator.schedule.timing.history import KIND, JobHistory, JobRecord
+from aggregator.schedule.timing.plan import RELOAD_S
 from aggregator.store.entries import update_entry
 from benchmarks.crawl_setup import ROOT
 from benchmarks.resources import measure_command
 
 PROGRAM = (sys.executable, "-m", "aggregator")
 POLL_S = 0.5
-IDLE_S = 30
+IDLE_S = 2 * RELOAD_S  # whole periods, so that every run counts the same number of reloads
 LIMIT_S = 1_800
 
 
