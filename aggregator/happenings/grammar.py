@@ -186,6 +186,11 @@ class Headline:
         return start, len(self.text)
 
 
+def strip_background(text: str) -> str:
+    """Return the part of a lower-case headline before its background, which a word such as "after" begins."""
+    return _pattern("background").split(text)[0]
+
+
 def is_verb(cue: re.Match[str]) -> bool:
     """Whether a happening is named by a verb, as with "sues" and "arrested"."""
     return _pattern("verb").search(cue[0]) is not None

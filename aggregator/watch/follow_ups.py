@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from aggregator.happenings.grammar import strip_background
 from aggregator.happenings.news import happening_mentions
 from aggregator.happenings.patterns import section_pattern
 from aggregator.happenings.rules import HappeningMention
@@ -61,7 +62,7 @@ def _reports_same_relative(story: Story, earlier: Story) -> bool:
 
 def _relatives(story: Story) -> set[str]:
     """Return the words for other people in a headline, without those of a background such as "after her mother"."""
-    news = section_pattern("grammar.txt", "background").split(story.title.lower())[0]
+    news = strip_background(story.title.lower())
     return {word[0] for word in section_pattern("grammar.txt", "other person").finditer(news)}
 
 
