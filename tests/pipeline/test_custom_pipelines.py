@@ -51,7 +51,7 @@ def test_the_documented_pipeline_edits_stories_and_drops_them_permanently(
         "ITEM_PIPELINES": json.dumps(STAGES | {"house_style.HouseStyle": 250}),
     }
     environment = {f"AGGREGATOR_{name}": value for name, value in settings.items()}
-    environment |= {"PATH": os.environ["PATH"], "PYTHONPATH": f"{project.folder}{os.pathsep}{ROOT}"}
+    environment |= {"PATH": os.environ["PATH"], "PYTHONPATH": forked.make_python_path(project.folder)}
     command = ["crawl", "paper"] + (["-s", f"SPIDER_MODULES={SITES_PACKAGE}"] if program == "scrapy" else [])
     first = forked.run(command, ROOT, environment, program=program)
     assert first.returncode == 0, first.stderr

@@ -12,6 +12,7 @@ import pytest
 
 from aggregator.schedule import runner
 from aggregator.schedule.runner import JobExit, JobRunner
+from tests.support.forked import make_python_path
 
 ROOT = Path(__file__).parents[2]
 
@@ -109,7 +110,7 @@ def test_a_child_exits_when_its_parent_is_killed(tmp_path: Path) -> None:
         "subprocess.Popen([sys.executable, '-m', 'aggregator.schedule.child_process', str(os.getpid()), 'digest'])\n"
         "import signal; signal.pause()"
     )
-    environment = {**os.environ, "PYTHONPATH": f"{tmp_path}{os.pathsep}{ROOT}"}
+    environment = {**os.environ, "PYTHONPATH": make_python_path(tmp_path)}
     with subprocess.Popen(
         [sys.executable, "-c", parent], env=environment, stdout=subprocess.PIPE, cwd=ROOT, text=True
     ) as process:
