@@ -5,8 +5,8 @@ from datetime import UTC, date, datetime
 
 from aggregator.model import Person, TaggedPerson
 from aggregator.people import Gazetteer
-from aggregator.people.facts import NO_OCCUPATION, is_entry_listed
-from aggregator.people.gazetteer.entry import BAND, Entry
+from aggregator.people.facts import is_entry_listed
+from aggregator.people.gazetteer.entry import BAND, OTHER_OCCUPATION, Entry
 
 # The occupations that are no noun for a person.
 _NOUNS = {"reality": "reality TV personality", "radio": "radio presenter", "dj": "DJ"}
@@ -20,7 +20,7 @@ def describe_person(entry: Entry, today: date | None = None) -> str:
     person = entry.person
     if not is_entry_listed(entry, today or datetime.now(UTC).date()):
         return person.name
-    occupation = next((word for word in person.occupations if word != NO_OCCUPATION), "")
+    occupation = next((word for word in person.occupations if word != OTHER_OCCUPATION), "")
     details = [f"the {_NOUNS.get(occupation, occupation)}"] if occupation else []
     if person.born and occupation != BAND:
         details.append(f"born in {person.born}")
@@ -35,7 +35,7 @@ def describe_tagged(person: TaggedPerson | Person, gazetteer: Gazetteer, today: 
 
 def describe_identity(occupations: Sequence[str], born: int | None, died: int | None) -> str:
     """Return a phrase such as "singer and actor, born 1958". It is empty if nothing is known."""
-    nouns = [_NOUNS.get(occupation, occupation) for occupation in occupations if occupation != NO_OCCUPATION]
+    nouns = [_NOUNS.get(occupation, occupation) for occupation in occupations if occupation != OTHER_OCCUPATION]
     parts = [", ".join(nouns[:-1]) + " and " + nouns[-1]] if len(nouns) > 1 else nouns
     if BAND not in occupations:
         parts += [f"{event} {year}" for event, year in (("born", born), ("died", died)) if year]

@@ -7,6 +7,7 @@ from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import happening_mentions, is_look_back, title_mentions
 from aggregator.model import Story
 from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
 from aggregator.ranking.headline import clarity
 from aggregator.ranking.wording import MAX_CHARS, has_wording
 
@@ -26,7 +27,17 @@ MAX_NAME_OFFSET = 30  # characters before the first name in a headline
 POLITICIAN = "politician"
 # A story about a politician is still politics if it is also about people with these main occupations.
 POLITICAL_OCCUPATIONS = frozenset(
-    {POLITICIAN, "activist", "businessperson", "comedian", "economist", "journalist", "judge", "lawyer", "other"}
+    {
+        POLITICIAN,
+        "activist",
+        "businessperson",
+        "comedian",
+        "economist",
+        "journalist",
+        "judge",
+        "lawyer",
+        OTHER_OCCUPATION,
+    }
 )
 COMMENTING_OCCUPATIONS = POLITICAL_OCCUPATIONS | {"presenter"}
 MAJOR_HAPPENINGS = frozenset(kind for kind, happening in HAPPENINGS.items() if happening.is_major)
@@ -130,4 +141,4 @@ def _is_politics(story: Story, gazetteer: Gazetteer, occupations: Collection[str
 
 def _main_occupation(gazetteer: Gazetteer, person_id: str) -> str:
     entry = gazetteer.entries.get(person_id)
-    return entry.person.occupations[0] if entry and entry.person.occupations else "other"
+    return entry.person.occupations[0] if entry and entry.person.occupations else OTHER_OCCUPATION

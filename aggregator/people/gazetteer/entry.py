@@ -11,6 +11,7 @@ from aggregator.people.spelling.fold import key
 IN_TITLE = "title"  # condition: the alias matches in a headline without a body (see also resolving/household.py)
 IN_STORY = "story"  # condition: the alias matches if the story also names the person in another way
 BAND = "band"  # the occupation of an entry that is a band rather than a person
+OTHER_OCCUPATION = "other"  # the occupation is unknown, or the gazetteer has no word for it
 _SHIPPED_SOURCE = re.compile(r"\w+\.csv:\d+")
 
 

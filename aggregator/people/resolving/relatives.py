@@ -4,7 +4,7 @@ from collections.abc import Iterator, Set
 
 from aggregator.people.english import PARTICLES
 from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.gazetteer.entry import IN_STORY, Entry
+from aggregator.people.gazetteer.entry import IN_STORY, OTHER_OCCUPATION, Entry
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
 from aggregator.people.matching.names import given_name, surname
@@ -94,7 +94,7 @@ def _is_public_figure(entry: Entry, latest_birth_year: int) -> bool:
     if entry.fame > 1:
         return True
     is_child = entry.person.born is not None and entry.person.born > latest_birth_year - ADULT_AGE
-    return not is_child and any(occupation != "other" for occupation in entry.person.occupations)
+    return not is_child and any(occupation != OTHER_OCCUPATION for occupation in entry.person.occupations)
 
 
 def _first_name_and_nicknames(entry: Entry, rules: Rules) -> tuple[str, ...]:

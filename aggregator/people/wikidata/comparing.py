@@ -7,10 +7,18 @@ from datetime import date, timedelta
 from aggregator.people.facts import PRIVATE
 from aggregator.people.gazetteer.changes.synced import SyncedPerson, is_users_fact
 from aggregator.people.gazetteer.check import EARLIEST_YEAR, check_link
-from aggregator.people.gazetteer.entry import FROM_USER, IN_STORY, ROMANTIC_KINDS, Alias, Entry, Relationship
+from aggregator.people.gazetteer.entry import (
+    FROM_USER,
+    IN_STORY,
+    OTHER_OCCUPATION,
+    ROMANTIC_KINDS,
+    Alias,
+    Entry,
+    Relationship,
+)
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.imports.importing import BIRTH_YEAR_TOLERANCE
-from aggregator.people.gazetteer.imports.occupations import OTHER, normalize_occupations
+from aggregator.people.gazetteer.imports.occupations import normalize_occupations
 from aggregator.people.gazetteer.notation import format_alias, format_link
 from aggregator.people.gazetteer.precedence import choose_link
 from aggregator.people.gazetteer.rows import Rows
@@ -213,7 +221,7 @@ def _is_open(link: Relationship) -> bool:
 def _occupation_terms(names: Sequence[str]) -> set[str]:
     """The gazetteer's occupations for these names, and their last words, for the many that it has no synonyms of."""
     terms = {*normalize_occupations(names), *(key(name).rpartition(" ")[2] for name in names)}
-    return (terms | _PERSONALITIES if "personality" in terms else terms) - {OTHER, PRIVATE}
+    return (terms | _PERSONALITIES if "personality" in terms else terms) - {OTHER_OCCUPATION, PRIVATE}
 
 
 def _is_somebody_else(entry: Entry, item: WikidataItem) -> bool:

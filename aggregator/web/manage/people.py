@@ -11,6 +11,7 @@ from aggregator.model import Person
 from aggregator.operations.corrections.corrector import MAX_OCCUPATION_CHARS
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.changes.review import Review, Verdict
+from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
 from aggregator.people.gazetteer.notation import slug
 from aggregator.store.change_log import LoggedChange
 from aggregator.web.manage.corrections import redirect_to_result, render_form, submit
@@ -85,7 +86,7 @@ def _add(reloader: ContextReloader, key: ApiKey, form: SubmittedForm) -> LoggedC
         raise BadInput("Enter the person's name")
     if len(aliases) > MAX_ALIASES or max(map(len, (name, form["occupation"], *aliases))) > MAX_NAME_CHARS:
         raise BadInput(f"A person can have {MAX_ALIASES} other names, and a name {MAX_NAME_CHARS} characters")
-    person = Add(name, aliases=aliases, occupations=(form["occupation"].lower() or "other",))
+    person = Add(name, aliases=aliases, occupations=(form["occupation"].lower() or OTHER_OCCUPATION,))
     try:
         person.to_entry("the new person")
     except BadGazetteer as error:

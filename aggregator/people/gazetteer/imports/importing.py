@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import Enum, auto
 
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
-from aggregator.people.gazetteer.entry import IN_STORY
+from aggregator.people.gazetteer.entry import IN_STORY, OTHER_OCCUPATION
 from aggregator.people.gazetteer.imports import occupations
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
 from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
@@ -116,7 +116,7 @@ def _is_compatible(row: PersonRow, person: KnownPerson) -> bool:
         return False  # equal items were matched earlier
     if row.born and person.born:
         return abs(row.born - person.born) <= BIRTH_YEAR_TOLERANCE
-    is_occupation_unknown = occupations.OTHER in (*person.occupations, *row.occupations)
+    is_occupation_unknown = OTHER_OCCUPATION in (*person.occupations, *row.occupations)
     return is_occupation_unknown or not person.occupations.isdisjoint(row.occupations)
 
 
