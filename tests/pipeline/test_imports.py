@@ -14,6 +14,7 @@ from hypothesis import given, settings, strategies
 from openpyxl import Workbook
 
 from aggregator.config import Config
+from aggregator.happenings.promotions import detect_promotion
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import Claim, Evidence, Story
@@ -291,3 +292,21 @@ def test_json_takes_the_order_of_day_and_month_from_another_record(import_file: 
 def test_a_very_long_list_of_authors_is_not_evaluated() -> None:
     assert _parse_list(str(["Ada Lind"])) == ["Ada Lind"]
     assert _parse_list(str(["Ada Lind"] * MAX_LIST_CHARS)) is None
+
+
+@pytest.mark.parametrize("write", [exports.json_lines, exports.csv_lines])
+@pytest.mark.parametrize(("section", "promotion"), [("Astrology", None), ("Deals", None), ("Deals", "shopping")])
+def test_a_section_hides_an_exported_story_only_if_it_did_before(import_file, tmp_path, write, section, promotion):
+    original = replace(make_full_story(), id="a" * 32, section=section, promotion=promotion)
+    path = tmp_path / "export"
+    path.write_text("".join(write([original])))
+    (story,) = import_file(path)
+    assert (story.section, story.promotion) == (section, promotion)
+    assert detect_promotion(story) == promotion  # as when it is tagged again
+    assert [(fetch.at, fetch.source) for fetch in story.fetches] == [(original.fetched, "import")]
+
+
+def test_the_section_of_another_programs_record_counts_as_the_pages_own(import_file: Importer, tmp_path: Path) -> None:
+    path = tmp_path / "records.json"
+    path.write_text(json.dumps({"url": f"{SITE}/lamp", "title": "A lamp for the boat", "section": "Deals"}))
+    assert import_file(path)[0].promotion == "shopping"
