@@ -16,6 +16,8 @@ log = logging.getLogger(__name__)
 
 API_URL = "https://www.wikidata.org/w/api.php"
 DELAY_S = 0.5  # between requests; Wikimedia allows 200 a minute to a client that gives a contact
+SLOW_ANSWER_S = 1.0
+DELAY_AFTER_SLOW_ANSWER_S = 5.0  # as Wikimedia's robot policy asks
 MAX_IDS = 25  # per request; the API allows 50, but one famous person is 300 KB
 MAX_SEARCH_RESULTS = 10
 # Not sent as `maxlag`: that lag includes the query service's, which exceeds it for hours. It remains for programs.
@@ -39,12 +41,19 @@ class _TryAgain(Exception):
 class WikidataClient:
     """Its methods raise WikidataUnavailable."""
 
-    def __init__(self, config: Config, url: str = API_URL, sleep: Callable[[float], None] = time.sleep) -> None:
+    def __init__(
+        self,
+        config: Config,
+        url: str = API_URL,
+        sleep: Callable[[float], None] = time.sleep,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
         """Raises ForbiddenAddress if the URL is invalid or private."""
         warn_if_anonymous(config.contact)
         self._url = url
         self._endpoint = ApiEndpoint(config, url)
         self._sleep = sleep
+        self._clock = clock
         self._wait_s = 0.0  # before the next request
 
     def search(self, name: str) -> tuple[str, ...]:
@@ -92,10 +101,13 @@ class WikidataClient:
         raise WikidataUnavailable(f"{self._url} failed {MAX_ATTEMPTS} times in a row ({reason})")
 
     def _request(self, parameters: dict[str, str]) -> dict[str, Any]:
+        started_s = self._clock()
         try:
             response = self._endpoint.get(parameters)
         except ConnectionError as error:
             raise _TryAgain(str(error)) from error
+        if self._clock() - started_s > SLOW_ANSWER_S:
+            self._wait_s = DELAY_AFTER_SLOW_ANSWER_S
         if response.status == 429 or response.status >= 500:
             raise _TryAgain(f"status {response.status}", response.retry_after_s)
         if response.status != 200:

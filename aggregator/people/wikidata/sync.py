@@ -73,11 +73,13 @@ def sync_people(
     dry_run: bool = False,
     reason: str = "",
     on_progress: Callable[[int, int], None] = lambda done, total: None,
+    should_stop: Callable[[], bool] = lambda: False,
 ) -> SyncReport:
     """Update the people with these ids, the most important first. Raises WikidataUnavailable, BadInput or BadGazetteer.
 
     force: also check those who were checked in the last week. dry_run: fetch, but leave the result to the next sync.
     on_progress: is called after each batch, with the number of people fetched and to be fetched.
+    should_stop: is asked after each batch whether to record the result now, and leave the others to the next sync.
     """
     today = now.date()
     with record.open_for_change(people_file) as journal_path:
@@ -93,15 +95,16 @@ def sync_people(
             (slug for slug in due if slug not in fetched), key=lambda slug: last_checks.get(slug, date.min)
         )
         selected = unfetched[:limit]
+        done = 0
         for done in _fetch(gazetteer, selected, client, today, progress):
             on_progress(done, len(selected))
+            if should_stop():
+                break
         people = tuple(_read_progress(progress_path, today).values())
         entry = _record(people_file, people, reason, now) if people and not dry_run else None
         if not dry_run:
             progress_path.unlink()
-    return SyncReport(
-        people, len(possible) - len(due), len(wanted) - len(possible), len(unfetched) - len(selected), entry
-    )
+    return SyncReport(people, len(possible) - len(due), len(wanted) - len(possible), len(unfetched) - done, entry)
 
 
 def _can_sync(gazetteer: Gazetteer, slug: str, today: date) -> bool:

@@ -49,10 +49,13 @@ class SyncProject:
     people_file: Path
     server: MockWikidata
     waits: list[float] = field(default_factory=list)
+    answer_s: float = 0.0  # how long each answer seems to take
 
     def sync(self, *slugs: str, days: int = 0, **options: Any) -> SyncReport:
         config = Config.load().model_copy(update={"allowed_private_hosts": (self.server.host,), "contact": "me@a.test"})
-        client = WikidataClient(config, self.server.url, self.waits.append)
+        client = WikidataClient(
+            config, self.server.url, self.waits.append, lambda: self.answer_s * len(self.server.requests)
+        )
         return sync_people(self.people_file, slugs, client, NOW + timedelta(days=days), **options)
 
     def load_facts(self, slug: str) -> PersonFacts:
@@ -96,6 +99,22 @@ def test_the_client_sends_its_contact_and_honours_retry_after(project: SyncProje
     assert project.load_facts("adams").died == 2001
     assert project.waits[:6] == [0, 42, 10, 20, 0.5, 5]
     assert all("me@a.test" in request["agent"] for request in project.server.requests)
+
+
+@pytest.mark.parametrize(("answer_s", "pause_s"), [(0.9, 0.5), (1.1, 5)])
+def test_a_slow_answer_is_followed_by_a_longer_pause(project: SyncProject, answer_s: float, pause_s: float) -> None:
+    project.answer_s = answer_s
+    project.sync("adams")
+    assert set(project.waits[1:]) == {pause_s}
+
+
+def test_a_sync_that_runs_out_of_time_records_what_it_has(
+    project: SyncProject, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sync, "BATCH_SIZE", 1)
+    report = project.sync("adams", "wife", should_stop=lambda: True)
+    assert report.waiting == 1
+    assert project.load_facts("adams").died == 2001
 
 
 def test_requests_do_not_send_maxlag(project: SyncProject) -> None:
