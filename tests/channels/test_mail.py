@@ -14,6 +14,7 @@ from aggregator.config import Config
 from aggregator.errors import BadSetting
 from tests.support.closed_port import reserve_closed_port
 from tests.support.mail import MESSAGE, PASSWORD, USER, Mailbox, make_mail_config, run_mail_server
+from tests.support.silent_server import SHORT_TIMEOUT_S
 
 
 def test_a_mail_arrives_unchanged_over_tls(mailbox: Mailbox) -> None:
@@ -85,11 +86,29 @@ def test_an_untrusted_certificate_is_rejected(mailbox: Mailbox) -> None:
 
 def test_a_server_without_tls_needs_the_plain_scheme(tmp_path: Path) -> None:
     with run_mail_server(tmp_path, plain=True) as mailbox:
-        with pytest.raises(NotDelivered, match="STARTTLS"):
+        with pytest.raises(NotDelivered, match=r"STARTTLS.*plain://"):
             MailServer.from_config(make_mail_config(mailbox)).send(MESSAGE, "ada@example.org")
         MailServer.from_config(make_mail_config(mailbox, "plain")).send(MESSAGE, "ada@example.org")
         assert len(mailbox.raw) == 1
         assert mailbox.secure == [False]
+
+
+@pytest.mark.parametrize("scheme", ["smtp", "plain"])
+def test_the_error_names_smtps_for_a_port_that_begins_with_tls(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, scheme: str
+) -> None:
+    monkeypatch.setattr("aggregator.channels.mail.TIMEOUT_S", SHORT_TIMEOUT_S)
+    with run_mail_server(tmp_path, implicit=True) as mailbox:
+        server = MailServer.from_config(make_mail_config(mailbox, scheme))
+        with pytest.raises(MailUnavailable, match=f"to smtps://127.0.0.1:{mailbox.port}"):
+            server.send(MESSAGE, "ada@example.org")
+
+
+@pytest.mark.parametrize("scheme", ["smtps", "plain"])
+def test_the_error_names_smtp_for_a_port_that_requires_starttls(mailbox: Mailbox, scheme: str) -> None:
+    with pytest.raises(MailUnavailable, match=f"to smtp://127.0.0.1:{mailbox.port}"):
+        MailServer.from_config(make_mail_config(mailbox, scheme)).send(MESSAGE, "ada@example.org")
+    assert mailbox.raw == []
 
 
 def test_a_rejected_mail_and_a_refused_connection_raise_errors(mailbox: Mailbox) -> None:

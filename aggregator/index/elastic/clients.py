@@ -12,6 +12,7 @@ from elasticsearch import ApiError, Elasticsearch, SerializationError, SSLError,
 
 from aggregator.errors import BadSetting
 from aggregator.index.elastic.address import node_urls
+from aggregator.text.tls_errors import got_plain_text
 
 PORT_TIMEOUT_S = 2.0  # for finding out whether a port is open; a firewall may drop the packets
 OLDEST_OPENSEARCH = (3, 3)  # the first that sorts by `_shard_doc`
@@ -19,6 +20,7 @@ OLDEST_ELASTICSEARCH = (8, 19)
 _SUPPORTED = "use Elasticsearch 8.19 or 9, or OpenSearch 3.3 or later"
 # What OpenSSL says with VERIFY_X509_STRICT, the default from Python 3.13 on.
 _STRICT_CHECKS = ("key usage extension", "Key Identifier", "not marked critical")
+_HUNG_UP = "Connection aborted"  # what urllib3 says if a server accepts the connection, but sends no HTTP response
 
 
 class ServerKind(Enum):
@@ -100,6 +102,15 @@ def accepts_connections(url: str) -> bool:
     except OSError:
         return False
     return True
+
+
+def scheme_advice(error: TransportError, url: str) -> str:
+    """Suggest the other scheme if the failure of a first request points to it. Otherwise return ""."""
+    if got_plain_text(error):
+        return "it answers without TLS, so turn on TLS there, or write http:// in INDEX if you trust the network"
+    if url.startswith("http://") and _HUNG_UP in str(error):
+        return "it may accept only TLS, so try https:// in INDEX; otherwise, is it running?"
+    return ""
 
 
 def connection_advice(error: TransportError) -> str:

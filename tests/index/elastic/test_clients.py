@@ -181,3 +181,25 @@ def test_requests_fail_over_to_a_node_that_is_up(address: str) -> None:
     parts = urlsplit(address)
     with closed_port() as first, closed_port() as last:
         check_store_and_search(f"http://127.0.0.1:{first},{parts.netloc},127.0.0.1:{last}{parts.path}")
+
+
+def test_the_error_names_https_for_a_server_that_accepts_only_tls() -> None:
+    context, _ = make_tls_context()
+    with (
+        run_gateway(lambda _: Reply(200, {}), tls=context) as url,
+        pytest.raises(IndexUnavailable, match="try https://"),
+    ):
+        open_index(url.replace("https:", "http:"))
+
+
+@pytest.mark.parametrize("status", [301, 400])
+def test_the_error_names_https_for_a_proxy_that_refuses_plain_http(status: int) -> None:
+    reply = Reply(status, "<html>Not here</html>", {})
+    with run_gateway(lambda _: reply) as url, pytest.raises(IndexUnavailable, match="needs https://"):
+        open_index(url)
+
+
+@pytest.mark.elasticsearch
+def test_the_error_names_http_for_a_server_without_tls(address: str) -> None:
+    with pytest.raises(IndexUnavailable, match="write http:// in INDEX"):
+        open_index(address.replace("http:", "https:"))
