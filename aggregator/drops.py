@@ -5,16 +5,20 @@ from typing import ClassVar
 from aggregator.errors import AggregatorError
 from aggregator.model import Story
 
+QUARANTINED = "quarantined"  # stands in the page log instead of such a reason, if processing the page has failed
+
 
 class Drop(AggregatorError):
     """Raised for a page that was fetched but is not to be indexed, such as a login page.
 
     read: the story that was extracted from the page, if any.
+    dropped_by: the import path of the stage in READ_STAGES that raised it, if one did.
     """
 
     reason: ClassVar[str] = "dropped"  # the name under which it is counted
     kind: ClassVar[str] = "other"  # what the page is instead of a story
     read: Story | None = None
+    dropped_by: str = ""
 
 
 class NotHtml(Drop):

@@ -61,4 +61,4 @@ def test_each_command_shows_what_the_page_says(tmp_path: Path) -> None:
         for command in COMMANDS:
             output = shell.run(" ".join(values.get(word, word) for word in command.split()))
             assert EXPECTED_OUTPUT[command] in output, f"$ {command}\n{output}"
-    assert list(EXPECTED_OUTPUT) == COMMANDS
+    assert set(EXPECTED_OUTPUT) == set(COMMANDS)

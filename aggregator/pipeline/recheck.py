@@ -28,7 +28,7 @@ def after_success(record: PageRecord, now: datetime, ages_h: Sequence[float] = R
     start = min(record.published or record.listed or record.first_seen, now)
     due_times = (start + timedelta(hours=age) for age in ages_h)
     next_due = next((due for due in due_times if due > now), None)
-    return replace(record, checked=now, failures=0, dead=None, next_due=next_due)
+    return replace(record, checked=now, failures=0, last_failure="", dead=None, next_due=next_due)
 
 
 def after_failure(
@@ -48,14 +48,14 @@ def after_failure(
         limit = max_failures
     failures = record.failures + 1
     if failures >= limit:
-        return replace(record, checked=now, failures=failures, next_due=None, dead=reason)
+        return replace(record, checked=now, failures=failures, last_failure=reason, next_due=None, dead=reason)
 
     if is_missing_story:
         pause = MISSING_STORY_PAUSES[record.failures]
     else:
         doublings = min(record.failures, 20)  # many more would overflow a timedelta
         pause = min(FIRST_PAUSE * 2.0**doublings, MAX_PAUSE)
-    return replace(record, checked=now, failures=failures, next_due=now + pause)
+    return replace(record, checked=now, failures=failures, last_failure=reason, next_due=now + pause)
 
 
 def should_retry_dead(record: PageRecord, now: datetime) -> bool:

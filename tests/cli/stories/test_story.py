@@ -59,7 +59,16 @@ def test_a_story_is_found_by_a_non_canonical_url(run: CliRunner, data_dir: Path)
 
 def test_a_duplicate_names_its_original(run: CliRunner, populated_dir: Path) -> None:
     copy = run("story", make_full_story("copy", site="harbourpost").id, "--format", "json").json
-    assert copy["duplicate_of"] == make_full_story().id
+    original = make_full_story()
+    assert copy["duplicate_of"] == original.id
+    assert copy["original"] == {"title": original.title, "outlet": "quaystreet", "url": original.url}
+    assert f"{original.title} (quaystreet) {original.url}" in run("story", copy["id"]).stdout
+
+
+def test_a_duplicate_does_not_name_an_original_that_was_taken_down(run: CliRunner, populated_dir: Path) -> None:
+    assert run("forget", make_full_story().url, "--yes").returncode == 0
+    copy = run("story", make_full_story("copy", site="harbourpost").id, "--format", "json").json
+    assert "original" not in copy
 
 
 def test_an_unknown_story_is_an_error(run: CliRunner, populated_dir: Path) -> None:
