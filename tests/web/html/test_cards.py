@@ -1,13 +1,17 @@
 """A card says only what holds for its headline, and has few controls."""
 
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
 import pytest
 from starlette.testclient import TestClient
 
-from aggregator.index import Index
-from aggregator.model import Story
+from aggregator.index import Hit, Index
+from aggregator.model import Story, TaggedPerson
+from aggregator.web.views.cards import story_cards
+from aggregator.web.views.schemas import HighlightedText
+from aggregator.web.views.serializers import serialize_hit
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.stories import make_story
 from tests.support.web import get_page, get_text, make_app, make_client
@@ -98,3 +102,13 @@ def test_digest_opens_the_last_day_with_news_that_is_over(index: Index, hours: t
     client = load(index, *(make_report(f"site{-hour}", NEWS.title, hour) for hour in hours))
     (link,) = get_page(client, "/").xpath("//nav/a[text()='Digest']/@href")
     assert client.get(link).headers["location"] == f"/digests/2026-11-{day}"
+
+
+def test_a_passage_that_matches_only_names_gives_way_however_many_people_a_story_has(index: Index) -> None:
+    names = [f"{first}{second}lia Quillfeather" for first in "BDFGKLMNPR" for second in "aeiou"]
+    people = tuple(TaggedPerson(f"guest-{number}", name, "mention", 0.1) for number, name in enumerate(names))
+    story = make_report("quay", "A ball in the harbour", 0, people=people)
+    context = load(index, story).app.state.reloader.current
+    summary = serialize_hit(Hit(story, 1.0))
+    matches = [replace(summary, excerpts=(HighlightedText(name, ((0, len(name)),)),)) for name in names]
+    assert {card.story.excerpts for card in story_cards(context, matches)} == {()}
