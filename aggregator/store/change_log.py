@@ -60,6 +60,20 @@ def log_change(
             return change
 
 
+def announce_correction(store: KeyValueStore) -> None:
+    """Have every web server drop its cache. Call it when a correction or a takedown has become searchable."""
+    value = {"token": secrets.token_hex(8), "at": datetime.now(UTC).isoformat()}
+    update_entry(store, *LAST_CORRECTION, lambda _: value)
+
+
+def last_correction_time(store: KeyValueStore) -> datetime | None:
+    """Return when `announce_correction` was last called, or None if that is not known."""
+    entry = store.get_entry(*LAST_CORRECTION)
+    if entry is None or "at" not in entry.value:
+        return None
+    return datetime.fromisoformat(entry.value["at"])
+
+
 def id_prefix(at: datetime) -> str:
     """The ids of earlier changes sort before this."""
     return f"{at.astimezone(UTC):%Y%m%d%H%M%S%f}"

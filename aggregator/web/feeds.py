@@ -16,6 +16,7 @@ from feedgenerator.django.utils.feedgenerator import SyndicationFeed
 
 from aggregator.query.nodes import Exact
 from aggregator.service.context import AppContext
+from aggregator.store.change_log import last_correction_time
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
 from aggregator.web.api.responses import error_responses
@@ -194,5 +195,6 @@ def _feed_response(
         outlets={story.site: context.site_name(story.site) for story in page.stories},
         images={story.id: safe_url(story.image) for story in stored if story and story.image},
     )
-    headers = {"Last-Modified": format_datetime(feed.changed.astimezone(UTC), usegmt=True)}
+    modified = max(feed.changed, last_correction_time(context.index) or EPOCH)  # a takedown leaves no newer story
+    headers = {"Last-Modified": format_datetime(modified.astimezone(UTC), usegmt=True)}
     return Response(render_feed(feed, form), media_type=MEDIA_TYPES[form], headers=headers)

@@ -35,6 +35,12 @@ class ContextReloader:
         """Whether the files have changed since they were loaded. Takes microseconds."""
         return self._loaded_stamps != self._stamps()
 
+    def refresh(self) -> AppContext:
+        """Return a context whose gazetteer and cache are up to date."""
+        context = self.reload() if self.is_stale() else self._context
+        context.expire_cache()
+        return context
+
     def reload(self) -> AppContext:
         """An up-to-date context. Takes about half a second if the files have changed.
 

@@ -127,6 +127,15 @@ def test_the_change_token_changes_on_a_write_but_not_on_a_search(index: Index) -
     assert index.change_token() != before
 
 
+def test_the_change_token_changes_when_a_story_moves_to_another_event(index: Index) -> None:
+    index.put([make_story("one", "A marathon"), make_story("two", "A regatta", at=2)])
+    index.refresh()
+    before = index.change_token()
+    index.regroup({"one": "two"}, "editor")
+    index.refresh()
+    assert index.change_token() != before
+
+
 def test_duplicates_are_returned_on_request(sample_index: Index) -> None:
     response = sample_index.search(Search(Words("zora"), deduplicated=False))
     assert {hit.story.id for hit in response.hits} == {"divorce", "wedding", "copy"}

@@ -105,3 +105,10 @@ def test_a_failed_computation_is_tried_again() -> None:
     with pytest.raises(ZeroDivisionError):
         cache.get_or_set("q", 10, lambda: 1 / 0)
     assert cache.get_or_set("q", 10, lambda: 1.0) == 1.0
+
+
+def test_a_value_that_is_being_computed_does_not_outlive_clearing() -> None:
+    cache = ResultCache(lambda: 0.0)
+    with computing(cache, "q"):
+        cache.clear()
+    assert cache.get_or_set("q", 10, lambda: "second", allow_stale=True) == "second"

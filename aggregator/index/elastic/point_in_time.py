@@ -7,6 +7,7 @@ point in time costs as much as a small search, so searches that start at almost 
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
+from math import inf
 from threading import Lock
 from typing import ClassVar
 
@@ -42,6 +43,7 @@ class PointInTimePool:
         self._lock = Lock()
         self._latest = _PointInTime("", 0.0, -1)
         self._in_use: dict[str, _PointInTime] = {}
+        self._outdated_until_s = -inf
 
     def acquire(self, *, is_optional: bool = False) -> str:
         """Return the id of a point in time that is at most SHARING_WINDOW_S old, and newer than our last refresh.
@@ -70,7 +72,12 @@ class PointInTimePool:
         """Whether `acquire` would now return a point in time that is already open."""
         latest = self._latest
         is_recent = self._clock() - latest.opened_s < SHARING_WINDOW_S
-        return latest.users > 0 and is_recent and latest.refresh_count == PointInTimePool.refresh_count
+        is_current = latest.opened_s > self._outdated_until_s and latest.refresh_count == PointInTimePool.refresh_count
+        return latest.users > 0 and is_recent and is_current
+
+    def stop_sharing(self) -> None:
+        """Give no further search a point in time that was opened before now."""
+        self._outdated_until_s = self._clock()
 
     def release(self, pit_id: str) -> None:
         """Close the point in time, unless other searches still use it."""

@@ -1,6 +1,5 @@
 """Makes a correction, logs it, and undoes it."""
 
-import secrets
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
@@ -26,7 +25,6 @@ from aggregator.query.visibility import including_hidden
 from aggregator.revisions.corrections import has_correction, with_corrections, with_printed_name
 from aggregator.store import change_log
 from aggregator.store.change_log import LoggedChange
-from aggregator.store.entries import update_entry
 from aggregator.threads.records import read_pins
 
 Action = Literal[StoryAction, "show", "leave-event", "merge-events", "merge-threads"]
@@ -315,7 +313,7 @@ class Corrector:
     def _publish(self, story_ids: Sequence[str] = ()) -> None:
         """Make the correction searchable, and have every web server drop its cache."""
         self.index.refresh()
-        update_entry(self.index, *change_log.LAST_CORRECTION, lambda _: {"token": secrets.token_hex(8)})
+        change_log.announce_correction(self.index)
         if story_ids:
             render_digests_again(self.config, self.index, self.now, story_ids)
 

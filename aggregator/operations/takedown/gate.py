@@ -14,6 +14,7 @@ from aggregator.index.base import Index
 from aggregator.index.takedowns import TakedownCache, page_urls
 from aggregator.model import Page, Story
 from aggregator.operations.takedown.target import TakedownTarget, find_target, remove_from_index
+from aggregator.store.change_log import announce_correction
 from aggregator.text.urls import story_id
 
 log = logging.getLogger(__name__)
@@ -79,7 +80,9 @@ class TakedownGate:
             self._new_targets.append(target)
         if self._rejected:  # an earlier crawl may have stored their stories, and been killed before this step
             stories = self._index.get([story_id(url) for url in {url for url, _ in self._rejected}])
-            self._index.delete([story.id for story in stories if story and self.takedowns.has_story(story)])
+            if self._index.delete([story.id for story in stories if story and self.takedowns.has_story(story)]):
+                self._index.refresh()
+                announce_correction(self._index)
 
 
 def _drop(url: str) -> TakedownRequested:

@@ -5,6 +5,7 @@ from typing import Annotated
 
 from fastapi import Depends, HTTPException, Path, Request, Security
 from fastapi.security import HTTPAuthorizationCredentials, HTTPBearer
+from starlette.concurrency import run_in_threadpool
 
 from aggregator.service.context import AppContext
 from aggregator.watch.digests import DigestService
@@ -33,9 +34,9 @@ async def _get_reloader(request: Request) -> ContextReloader:
 CurrentReloader = Annotated[ContextReloader, Depends(_get_reloader)]
 
 
-def _get_context(reloader: CurrentReloader) -> AppContext:
-    context = reloader.reload() if reloader.is_stale() else reloader.current
-    context.expire_cache()
+async def _get_context(reloader: CurrentReloader) -> AppContext:
+    context = await run_in_threadpool(reloader.refresh)
+    context.cache.begin_request()  # in the request's own task, from which the endpoint's thread inherits it
     return context
 
 

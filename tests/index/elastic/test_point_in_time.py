@@ -65,6 +65,12 @@ def test_a_search_after_a_refresh_gets_a_new_point_in_time(pool: PointInTimePool
     assert pool.acquire() == "s2"
 
 
+def test_a_search_after_a_change_by_another_process_gets_a_new_point_in_time(pool: PointInTimePool) -> None:
+    pool.acquire()
+    pool.stop_sharing()
+    assert pool.acquire() == "s2"
+
+
 def test_the_point_in_time_of_another_process_is_not_closed(pool: PointInTimePool, server: FakeServer) -> None:
     server.open_point_in_time("other", KEEP_ALIVE_S)
     pool.release("other1")
