@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import chain, islice
+from itertools import chain, islice, zip_longest
 from pathlib import Path
 from typing import TextIO
 
@@ -58,13 +58,14 @@ class Row:
 
     line: its number in the file or sheet, from 1. fields: the non-empty values of each field, that of the preferred
     column first. error: why the row cannot be read; empty if it can. links: for a field whose cell in a workbook is a
-    link, its target.
+    link, its target. cells: the text of every column, known or not, by its name in the header.
     """
 
     line: int
     fields: Mapping[str, tuple[str, ...]]
     error: str = ""
     links: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    cells: Mapping[str, str] = dataclasses.field(default_factory=dict, compare=False)
 
     def text(self, field: str) -> str:
         """The first value of a field; empty if it has none."""
@@ -275,7 +276,15 @@ def _build_rows(header: _Header, rows: Iterable[_NumberedRow]) -> Iterator[Row]:
                     links[name] = cell.target
                 if text := _clean_cell(cell):
                     fields[name] = (*fields.get(name, ()), text)
-            yield Row(line, fields, links=links)
+            yield Row(line, fields, links=links, cells=_name_cells(header, cells))
+
+
+def _name_cells(header: _Header, cells: Sequence[str]) -> dict[str, str]:
+    """Return the cells of a row by the names of their columns. A name that several columns have gets no text."""
+    texts: dict[str, str] = {}
+    for name, cell in zip_longest(header.names, cells, fillvalue=""):
+        texts[name] = "" if name in texts else cell.strip()
+    return texts
 
 
 def _clean_cell(text: str) -> str:
