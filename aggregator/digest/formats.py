@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal
 
-Format = Literal["html", "markdown", "text", "json", "atom"]
+Format = Literal["html", "markdown", "text", "json", "atom", "csv"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +26,7 @@ FILE_FORMATS: Mapping[Format, FileFormat] = {
     "text": FileFormat("Plain text", "text/plain", ".txt", (".text",)),
     "json": FileFormat("JSON", "application/json", ".json"),
     "atom": FileFormat("Atom", "application/atom+xml", ".atom", (".xml",)),
+    "csv": FileFormat("CSV", "text/csv", ".csv"),
 }
 
 

@@ -50,7 +50,7 @@ def test_rendered_files_are_rewritten_without_the_story(tmp_path: Path, form: st
     stored = DigestStore(tmp_path, "UTC").load(DAY)
     assert stored is not None
     assert stored.told == ("1",)
-    text = path.read_text(encoding="utf-8")
+    text = path.read_bytes().decode()
     assert text == render(stored.edition, form)  # type: ignore[arg-type]
     for word in ("stars", "alert", "opened", "scandal", "news.example"):
         assert word not in text

@@ -1,0 +1,103 @@
+"""Renders a digest as CSV, with one row for each headline that its readers see."""
+
+import csv
+from collections.abc import Iterable, Iterator
+from datetime import UTC
+from io import StringIO
+
+from aggregator.digest.changes import StoryChange
+from aggregator.digest.edition import BriefEvent, DigestEntry, DigestEvent, Edition, ItemUpdate, StoryLink, updates_of
+from aggregator.digest.quotes import CreditedQuote
+from aggregator.text.printable import sanitize
+from aggregator.text.spreadsheet import escape_formula
+
+COLUMNS = (
+    "day", "part", "title", "url", "outlet", "published", "people", "summary", "summary_outlet", "summary_url",
+    "quote", "quote_url", "updates", "editor_note", "digest_note", "story", "event",
+)  # fmt: skip
+
+Row = dict[str, str]  # by column; a missing cell is empty
+
+
+def render_csv(edition: Edition) -> str:
+    """Return the header and the rows. No cell has a control character, or runs as a formula in a spreadsheet."""
+    output = StringIO()
+    # A takedown looks for URLs in the file. They may contain commas, so only a quotation mark shows where one ends.
+    writer = csv.DictWriter(output, COLUMNS, quoting=csv.QUOTE_ALL)
+    writer.writeheader()
+    for row in _list_rows(edition):
+        cells = row | {"day": edition.day.isoformat(), "digest_note": edition.editor_note}
+        writer.writerow({column: escape_formula(sanitize(text)) for column, text in cells.items()})
+    return output.getvalue()
+
+
+def _list_rows(edition: Edition) -> Iterator[Row]:
+    """Yield the rows in the order in which readers see the headlines."""
+    yield from _brief_rows("since_midnight", edition.since_midnight)
+    for event in edition.events:
+        yield _event_row(event)
+        yield from _related_rows(event)
+    yield from _brief_rows("also", edition.also)
+    yield from _brief_rows("watched", edition.watched)
+    for section in edition.extra_sections:
+        for entry in section.entries:
+            row = _story_row("sections", entry, updates_of(section, entry.id))
+            yield row | {"published": _format_published(entry), "people": section.name, "event": entry.event}
+    for change in edition.changes:
+        notice = f"{change.what}: {change.note}" if change.note else change.what
+        yield _story_row("changes", change) | {"updates": notice}
+
+
+def _event_row(event: DigestEvent) -> Row:
+    lead = event.lead
+    row = _story_row("events", lead, updates_of(event, lead.id))
+    row |= _quote_cells(event.shown_quote, lead.title)
+    if summary := event.teaser():
+        source = event.summary or lead
+        row |= {"summary": summary, "summary_outlet": source.outlet, "summary_url": source.url}
+    if lead.url:  # the placeholder for a story that was taken down has none
+        row["people"] = "; ".join(event.people)
+    return row | {"published": _format_published(lead), "editor_note": event.editor_note, "event": event.id}
+
+
+def _brief_rows(part: str, briefs: Iterable[BriefEvent]) -> Iterator[Row]:
+    for brief in briefs:
+        row = _story_row(part, brief, updates_of(brief, brief.id))
+        row |= _quote_cells(brief.quote, brief.title)
+        yield row | {"editor_note": brief.editor_note, "event": brief.event}
+        yield from _related_rows(brief)
+
+
+def _related_rows(event: DigestEvent | BriefEvent) -> Iterator[Row]:
+    for link in event.related:
+        yield _story_row("related", link, updates_of(event, link.id))
+
+
+def _story_row(
+    part: str, story: DigestEntry | BriefEvent | StoryLink | StoryChange, updates: Iterable[ItemUpdate] = ()
+) -> Row:
+    """Return the cells that every row has."""
+    update_texts = [f"{update.text_below(story.title)} <{update.url}>" for update in updates]
+    return {
+        "part": part,
+        "title": story.title,
+        "url": story.url,
+        "outlet": story.outlet,
+        "updates": "; ".join(update_texts),
+        "story": story.id,
+    }
+
+
+def _quote_cells(quote: CreditedQuote | None, title: str) -> Row:
+    if quote is None:
+        return {}
+    return {"quote": quote.text_below(title), "quote_url": quote.url}
+
+
+def _format_published(entry: DigestEntry) -> str:
+    """Return the time in UTC, or only the date if the time of day is unknown."""
+    if entry.published is None:
+        return ""
+    if entry.is_day:
+        return entry.published.date().isoformat()
+    return f"{entry.published.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
