@@ -131,7 +131,7 @@ class CrawlCounts:
     def to_dict(self) -> dict[str, Any]:
         """All counts by name, including the computed ones."""
         counts: dict[str, Any] = {name: getattr(self, name) for name in (*COUNTS, "pending", "unasked", "held")}
-        return counts | {name: dict(getattr(self, name)) for name in REASONS}
+        return counts | {name: dict(getattr(self, name)) for name in (*REASONS, "headline_outcomes")}
 
     def add(self, other: "CrawlCounts") -> None:
         """Add the counts of another crawl to these."""

@@ -30,4 +30,7 @@ def summarise_crawl(counts: Mapping[str, Any]) -> str:
     if counts["held"]:  # this says why the site was skipped; usually, another process was crawling it
         return str(counts["held"])
     failed = sum(counts["failed"].values())
-    return f"{counts['new']} new, {counts['changed']} changed, {counts['fetched']} fetched, {failed} failed"
+    headlines = counts.get("headline_outcomes", {})
+    new = counts["new"] + headlines.get("new", 0)
+    changed = counts["changed"] + headlines.get("changed", 0)
+    return f"{new} new, {changed} changed, {counts['fetched']} fetched, {failed} failed"

@@ -15,6 +15,12 @@ def test_a_crawl_is_summarised_by_its_counts() -> None:
     )
 
 
+def test_headline_stories_count_as_new_or_changed() -> None:
+    counts = CrawlCounts(fetched=128, new=1, headline_outcomes=Counter(new=120, changed=2, unchanged=5))
+    output = json.dumps({"a": counts.to_dict()})
+    assert summarise_output("crawl a", output) == "121 new, 2 changed, 128 fetched, 0 failed"
+
+
 def test_the_summary_of_a_leased_site_names_the_holder() -> None:
     assert (
         summarise_output("crawl a", json.dumps({"a": CrawlCounts(held="crawl a: held by b").to_dict()}))
