@@ -212,7 +212,10 @@ def test_scrapy_shell_and_parse_work_and_store_nothing(project: UserProject) -> 
     output = project.scrapy("shell", url, "-c", "f\"{response.status} {response.css('h1::text').get()}\"")
     assert output.startswith("200 ")
     assert "Odessa Quill" in output
-    assert "'site': 'glimmer'" in project.scrapy("parse", "--nocolour", "--spider", "glimmer", url, index="parsed")
+    result = project.finish("scrapy", "parse", "--nocolour", "--spider", "glimmer", url, index="parsed")
+    assert result.returncode == 0
+    assert "'site': 'glimmer'" in result.stdout
+    assert "Deprecat" not in result.stderr
     assert not project.stories("parsed")
 
 

@@ -1,10 +1,12 @@
 """The Scrapy add-on that installs our download handler, middlewares and safe default settings."""
 
 import sys
+import warnings
 from functools import cached_property
 from typing import Any
 
 from scrapy.crawler import Crawler
+from scrapy.exceptions import ScrapyDeprecationWarning
 from scrapy.http import Request
 from scrapy.settings import SETTINGS_PRIORITIES, BaseSettings
 
@@ -119,6 +121,7 @@ class Fetch:
             enabled = {path: order for path, order in settings.getdict(name).items() if _is_enabled(path, settings)}
             settings.set(name, enabled, priority="addon")
         _add_extensions(settings)
+        _silence_parse_command(self._crawler)
 
     def _review_components(self, settings: BaseSettings, handlers: dict[str, str | None]) -> None:
         """Follow the project's choice of components where that is safe, and warn where it is overruled."""
@@ -156,6 +159,12 @@ def _add_extensions(settings: BaseSettings) -> None:
     if is_scrapy_command and sys.stderr.isatty():
         extensions[TERMINAL_SUMMARY] = 0
     settings.set("EXTENSIONS_BASE", extensions, priority="addon")
+
+
+def _silence_parse_command(crawler: Crawler) -> None:
+    """Under `scrapy parse`, hide a warning that blames the spider for the Deferred of the command's own callback."""
+    if crawler.spidercls.start.__module__ == "scrapy.commands.parse":  # the command replaces this method
+        warnings.filterwarnings("ignore", ".*Returning Deferreds from spider callbacks", ScrapyDeprecationWarning)
 
 
 def _enable_browser(settings: BaseSettings) -> None:
