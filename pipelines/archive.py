@@ -1,4 +1,4 @@
-"""The first stage archives the raw page, so that it can be processed again later."""
+"""Archives the raw page in ARCHIVE_DIR, so that `aggregator replay` can process it again without a network."""
 
 from aggregator.stage import Item, Stage
 

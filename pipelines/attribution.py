@@ -21,11 +21,11 @@ class Attribution(ReadStage):
 
     @classmethod
     def prepare(cls, config: Config) -> None:
-        """Loads the table of outlets."""
+        """Load the table of outlets."""
         _attributor()
 
     def process(self, reading: Reading) -> Story:
-        """Never drops a page."""
+        """Return the story with its credits. A story without any is kept too."""
         story = reading.story
         return replace(story, attributions=self._attributor.attributions(story.title, story.body, story.canonical_url))
 

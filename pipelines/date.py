@@ -10,5 +10,5 @@ class Date(ReadStage):
     """Set the story's dates."""
 
     def process(self, reading: Reading) -> Story:
-        """A story without a date is kept."""
+        """Return the story with its dates in UTC. A story without a date is kept too."""
         return extract_dates(reading)

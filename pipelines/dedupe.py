@@ -1,8 +1,8 @@
-"""Deduplication: computes the fingerprint by which duplicates of a story are found.
+"""The first half of deduplication: stores a story's most distinctive terms in `profile`, as its fingerprint.
 
-A duplicate is kept, not dropped. Once stories are stored, `aggregator.dedupe` compares their fingerprints and sets
-`duplicate_of` on the later one; searches then list only the original. The comparison runs after indexing because the
-original may come from another crawl or another machine. See "Deduplication" in docs/internals/grouping.md.
+After indexing, `DuplicateFinder` (aggregator/dedupe/duplicates.py) compares the text with the ten stories whose
+profiles are most similar. A copy is kept and gets `duplicate_of`, and searches list its original. That step comes
+later because the original may be from another crawl or machine.
 """
 
 from dataclasses import replace
@@ -16,12 +16,15 @@ from aggregator.stage import ReadStage
 
 
 class Dedupe(ReadStage):
-    """Add the story's most distinctive terms (`profile`) and hashes of its body (`keys`)."""
+    """Add the story's most distinctive terms (`profile`) and one checksum of its body (`keys`).
+
+    The checksums of two stories are never compared. One only shows that a text is long enough, or that it has changed.
+    """
 
     computes = ("keys", "profile")  # from the story alone; delete this if the stage reads the page
 
     def process(self, reading: Reading) -> Story:
-        """A body of fewer than DUPLICATE_MIN_WORDS words gets no keys, so it is never marked as a duplicate."""
+        """Return the story with both. A body of fewer than DUPLICATE_MIN_WORDS words gets no checksum."""
         story = reading.story
         min_words = self.config.duplicate_min_words
         is_long_enough = len(story.body.split(None, min_words)) >= min_words

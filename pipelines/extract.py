@@ -10,5 +10,5 @@ class Extract(ReadStage):
     """Extract everything except the dates."""
 
     def process(self, reading: Reading) -> Story:
-        """Raises NoIndex."""
+        """Return the story in the page. With OBEY_NOINDEX, raises NoIndex for a page that is marked `noindex`."""
         return extract(reading, honours_noindex=self.config.obey_noindex)

@@ -1,4 +1,9 @@
-"""The last stage: stores the story in the index."""
+"""Stores the story in Elasticsearch or in the embedded index, as the setting INDEX says.
+
+`aggregator/pipeline/writer.py` collects the stories into batches. On Elasticsearch,
+`aggregator/index/elastic/stories.py` merges each batch with the stored stories, and writes it in bulk. Duplicates are
+marked after that; see `pipelines/dedupe.py`.
+"""
 
 from dataclasses import replace
 

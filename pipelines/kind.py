@@ -13,5 +13,5 @@ class Kind(ReadStage):
     """Set the story's kind, happenings and promotion, and drop pages that are not stories."""
 
     def process(self, reading: Reading) -> Story:
-        """Raises Drop."""
+        """Return the story with its kind and topics. Raises Drop for another page, such as a listing."""
         return label_happenings(replace(reading.story, kind=classify_page(reading)))

@@ -1,4 +1,4 @@
-"""Tags each story with the people in it."""
+"""Tags each story with the people in it. A search by celebrity looks for these tags."""
 
 from dataclasses import replace
 from functools import cached_property
@@ -16,7 +16,7 @@ class People(ReadStage):
     computes = ("people", "mentions", "names")  # from the story alone; delete this if the stage reads the page
 
     def __init__(self, config: Config) -> None:
-        """Raises BadGazetteer if the gazetteer cannot be loaded."""
+        """Load the gazetteer, which is the list of people. Raises BadGazetteer if that fails."""
         super().__init__(config)
         current_gazetteer(config.people_file)
 
