@@ -5,7 +5,7 @@
 MAIL_SERVER = ""
 MAIL_USER = ""  # SMTP user name. If empty, no authentication is attempted.
 MAIL_PASSWORD = ""  # SMTP password. Prefer the environment variable to this file.
-# A command that prints an OAuth 2 access token, which replaces the password; see docs/mail.md. It runs without a shell.
+# A command that prints an OAuth 2 access token, which replaces the password. It runs without a shell.
 MAIL_TOKEN_COMMAND = ""
 MAIL_TOKEN_FILE = ""  # A file with an OAuth 2 access token, which another program keeps current.
 MAIL_FROM = ""  # Sender address. Unsubscribe requests go here.

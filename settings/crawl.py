@@ -9,7 +9,7 @@ ADDONS = {"aggregator.fetch.addon.Fetch": 100}  # Scrapy add-ons. Keep this one:
 CONTACT = ""
 # Hosts (`host:port`) that may have a private or loopback address. All other such addresses are blocked.
 ALLOWED_PRIVATE_HOSTS: tuple[str, ...] = ()
-# A trusted HTTP proxy for crawling, as `http://HOST:PORT`. It must block private addresses itself; see docs/sites.md.
+# A trusted HTTP proxy for crawling, as `http://HOST:PORT`. It must block private addresses itself.
 PROXY = ""
 
 ROBOTSTXT_OBEY = True  # Whether to obey robots.txt, including Crawl-delay.

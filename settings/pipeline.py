@@ -17,9 +17,9 @@ READ_STAGES = (  # The stages that `pipelines.read.Read` runs in worker processe
 READ_PROCESSES = 0  # Number of worker processes. 0 means one per CPU core.
 # Time limit for processing one page, in seconds. A slower page is set aside; see `aggregator quarantine list`.
 READ_TIMEOUT_S = 20.0
-# The file in which you list people whom the shipped list lacks; see docs/people.md. `aggregator people` keeps its
-# change log next to this file.
+# The file in which you list people whom the shipped list lacks. `aggregator people` keeps its change log next to
+# this file.
 PEOPLE_FILE = "settings/people.toml"
 # Texts with fewer words are never treated as duplicates, because too many short texts are similar.
 DUPLICATE_MIN_WORDS = 40
-OBEY_NOINDEX = False  # Whether to drop pages marked `noindex`. docs/reading.md explains the default.
+OBEY_NOINDEX = False  # Whether to drop pages marked `noindex`.

@@ -49,7 +49,8 @@ _README = """# A celebrity-news aggregator
 - `settings/people.toml` adds your own people to the gazetteer.
 - `spiders/` contains your own spiders. To crawl only these, remove "aggregator.spiders" from SPIDER_MODULES.
 - `pipelines/` contains the stages that each page goes through.
-- `var/` is created by the first crawl. It contains the index, the archive and the digests.
+- `var/` is created by the first crawl. It contains the archive and the digests, and the index unless INDEX in
+  `settings/index.py` names a server.
 
 `aggregator --help` lists all commands.
 """
@@ -111,11 +112,13 @@ def load(path: str, setting: str) -> Any:
         raise BadSetting(f"{setting}: {path!r} cannot be imported ({error}); use the form module.Class") from error
 
 
-def write(folder: Path, sites: Sequence[str] = SITES, *, contact: str = "", timezone: str = "UTC") -> tuple[Path, ...]:
+def write(
+    folder: Path, sites: Sequence[str] = SITES, *, contact: str = "", timezone: str = "UTC", index: str = ""
+) -> tuple[Path, ...]:
     """Create a project in a new or empty directory, and return its files, sorted. Raises BadInput.
 
     sites: the spider modules that it crawls in addition to its own `spiders` package.
-    contact, timezone: the values of CONTACT and TIMEZONE.
+    contact, timezone, index: the values of CONTACT, TIMEZONE and INDEX. An empty index keeps the default.
     """
     try:
         if folder.exists() and any(folder.iterdir()):
@@ -125,9 +128,24 @@ def write(folder: Path, sites: Sequence[str] = SITES, *, contact: str = "", time
         _set_value(folder / "settings" / "digest.py", "TIMEZONE", json.dumps(timezone))
         if contact:
             _set_value(folder / "settings" / "crawl.py", "CONTACT", json.dumps(contact))
+        if index:
+            _set_index(folder, index)
     except OSError as error:
         raise BadInput(f"{str(folder)!r} cannot be written ({error.strerror}); choose another directory") from error
     return tuple(sorted(path for path in folder.rglob("*") if path.is_file()))
+
+
+def has_password(index: str) -> bool:
+    """Return whether the value of INDEX contains credentials."""
+    return "@" in index and not index.startswith("embedded:")
+
+
+def _set_index(folder: Path, address: str) -> None:
+    """Set INDEX in a new project. If the address has a password, only the owner may then read the file."""
+    settings_file = folder / "settings" / "index.py"
+    if has_password(address):
+        settings_file.chmod(0o600)
+    _set_value(settings_file, "INDEX", json.dumps(address, ensure_ascii=False))
 
 
 def _write_files(folder: Path, sites: Sequence[str]) -> None:

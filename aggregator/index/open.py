@@ -30,7 +30,7 @@ def open_index(
     scheme, _, path = address.partition(":")
     if scheme == "embedded" and path:
         return EmbeddedIndex(Path(path))
-    if scheme in ("http", "https") and path.startswith("//") and path.strip("/"):
+    if is_server_address(address):
         from aggregator.index.elastic.index import ElasticIndex  # the Elasticsearch client is slow to import
 
         return ElasticIndex(
@@ -45,6 +45,12 @@ def open_index(
     raise BadSetting(
         f"INDEX: {without_credentials(address)!r} is not a valid index; use embedded:DIR or https://HOST:9200/NAME"
     )
+
+
+def is_server_address(address: str) -> bool:
+    """Return whether an INDEX names Elasticsearch or OpenSearch."""
+    scheme, _, path = address.partition(":")
+    return scheme in ("http", "https") and path.startswith("//") and bool(path.strip("/"))
 
 
 def without_credentials(address: str) -> str:

@@ -14,6 +14,8 @@ from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import project
 from aggregator.errors import BadInput
 from aggregator.fetch.identity import user_agent
+from aggregator.index.elastic.address import ElasticAddress
+from aggregator.index.open import is_server_address
 from aggregator.sites.catalogue import load_news_spiders
 from aggregator.text.machine_zone import describe_zone_mismatch
 from aggregator.watch.hours import normalise_timezone
@@ -43,6 +45,14 @@ def create_project(
     ] = "",
     empty: Annotated[bool, typer.Option("--empty", help="Include no built-in site, to crawl only your own.")] = False,
     timezone: Annotated[str, typer.Option(metavar="ZONE", help="Your time zone, such as Europe/London.")] = "UTC",
+    index: Annotated[
+        str | None,
+        typer.Option(
+            metavar="URL",
+            help="Store the stories on Elasticsearch or OpenSearch, at https://HOST:9200/NAME. "
+            "Default: an embedded index in the project.",
+        ),
+    ] = None,
 ) -> None:
     """Create a project with its own settings, pipelines and spiders.
 
@@ -55,21 +65,51 @@ def create_project(
 
         aggregator init gossip && cd gossip && aggregator doctor
 
+        aggregator init gossip --empty --index http://localhost:9200/stories
+
         aggregator init chismes --language es --site tmz --timezone America/Mexico_City
     """
     if empty and (sites or languages):
         raise BadInput("--empty includes no built-in site; leave it out, or leave out --site and --language")
     timezone = normalise_timezone(timezone)
+    index = "" if index is None else _validate_index(index)
     if not sites and not languages and not empty and sys.stdin.isatty():
         sites, languages = _prompt_for_sites()
         contact = contact or typer.prompt(CONTACT_QUESTION, default="", show_default=False, err=True)
     contact = contact.strip()
     user_agent(contact)  # rejects one that cannot be sent
     modules = () if empty else _spider_modules(sites or (), languages or ())
-    print_lines(map(str, project.write(folder, modules, contact=contact, timezone=timezone)))
+    print_lines(map(str, project.write(folder, modules, contact=contact, timezone=timezone, index=index)))
+    _explain_credentials(index)
     if mismatch := describe_zone_mismatch(timezone):
         print_message(mismatch)
     _print_next_steps(folder, contact)
+
+
+def _validate_index(address: str) -> str:
+    """Return the address of an index if its form is right. No server is asked. Raises BadInput, BadSetting."""
+    address = address.strip()
+    scheme, _, path = address.partition(":")
+    is_embedded = scheme == "embedded" and bool(path)
+    if not address.isprintable() or not (is_embedded or is_server_address(address)):
+        raise BadInput("--index is not the address of an index; use https://HOST:9200/NAME or embedded:DIR")
+    if is_embedded:
+        return address
+    credentials = path.removeprefix("//").rpartition("@")[0]
+    if "/" in credentials or "?" in address or "#" in address:  # a secret could be taken for another part
+        raise BadInput("--index: use https://HOST:9200/NAME, and percent-encode '/', '?' and '#' in a password")
+    ElasticAddress.parse(address)
+    return address
+
+
+def _explain_credentials(index: str) -> None:
+    if project.has_password(index):
+        print_message(
+            "the index's password was written to settings/index.py, which only you can read; before you commit or "
+            "share that file, move the address to the environment variable AGGREGATOR_INDEX"
+        )
+    elif is_server_address(index):
+        print_message("if the server needs an API key, put it into the environment variable AGGREGATOR_INDEX_API_KEY")
 
 
 def _print_next_steps(folder: Path, contact: str) -> None:

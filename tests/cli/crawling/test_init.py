@@ -1,10 +1,14 @@
 import json
 import os
 import pty
+import re
+import runpy
 import shlex
 import subprocess
 import sys
 from pathlib import Path
+
+import pytest
 
 from tests.support.cli import CliRunner, parse_slugs, run_in_subprocess
 from tests.support.waiting import WAIT_LIMIT_S
@@ -123,3 +127,53 @@ def test_a_crawl_warns_unless_init_got_a_contact(run: CliRunner, tmp_path: Path)
     assert "CONTACT is not set" in run_in_subprocess(tmp_path / "anonymous", "crawl", "no-such-site").stderr
     run("init", str(tmp_path / "known"), "--contact", "desk@news.example")
     assert "CONTACT is not set" not in run_in_subprocess(tmp_path / "known", "crawl", "no-such-site").stderr
+
+
+@pytest.mark.parametrize(
+    "address", ["https://elastic.example:9200/gossip", "https://ada:s3cret@elastic.example", 'embedded:a@"b"\\🎬']
+)
+def test_the_index_is_set_and_a_password_is_announced(run: CliRunner, tmp_path: Path, address: str) -> None:
+    result = run("init", str(tmp_path / "new"), "--empty", "--index", address)
+    settings_file = tmp_path / "new" / "settings" / "index.py"
+    assert runpy.run_path(str(settings_file))["INDEX"] == address
+    assert ("password was written to settings/index.py" in result.stderr) == ("s3cret" in address)
+    assert "s3cret" not in result.stdout + result.stderr
+
+
+def test_only_the_owner_can_read_the_password_of_the_index(run: CliRunner, tmp_path: Path) -> None:
+    run("init", str(tmp_path / "new"), "--empty", "--index", "https://ada:s3cret@elastic.example")
+    assert (tmp_path / "new" / "settings" / "index.py").stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize(
+    "address",
+    [
+        "",
+        "embedded:",
+        "embedded:\udcff",
+        "ada:s3cret@elastic.example:9200",
+        "https://elastic.example/Stories",
+        "https://elastic.example/stories?key=s3cret",
+        "https://ada:a/s3cret@elastic.example/stories",
+        "https://ada:a/s3cret@elastic.example",
+    ],
+)
+def test_an_invalid_index_creates_no_project(run: CliRunner, tmp_path: Path, address: str) -> None:
+    result = run("init", str(tmp_path / "new"), "--empty", "--index", address)
+    assert result.returncode == 1
+    assert "s3cret" not in result.stderr
+    assert not (tmp_path / "new").exists()
+
+
+def test_no_file_points_to_the_docs_folder(project: Path) -> None:
+    assert [path for path in project.rglob("*.*") if b"docs/" in path.read_bytes()] == []
+
+
+def test_the_documented_crontab_finds_the_program_with_crons_path(project: Path) -> None:
+    (project / ".venv").symlink_to(sys.prefix)
+    page = (ROOT / "docs" / "schedule.md").read_text(encoding="utf-8")
+    commands = re.findall(r"^    \*/5 \* \* \* \*  (.+)", page, re.MULTILINE)
+    assert len(commands) == 2
+    for command in commands:
+        line = command.replace("/srv/aggregator", shlex.quote(str(project)))
+        assert b"--due" in subprocess.check_output(["/bin/sh", "-c", f"{line} --help"], env={"PATH": "/usr/bin:/bin"})
