@@ -10,7 +10,6 @@ from aggregator.errors import AggregatorError
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, load_takedowns, normalise_url, url_spellings
 from aggregator.model import PageRecord, Story
-from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline import identity
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
@@ -51,6 +50,8 @@ class MovedTakedowns:
 
     def _take_down(self, config: Config, story: Story, urls: set[str]) -> None:
         """Record in the page log that the story is at the URL of a takedown, which then finds it like any other."""
+        from aggregator.operations.takedown.forget import take_down  # imports digests and watches, and is rarely needed
+
         spellings = {spelling for url in urls for spelling in url_spellings(url)}
         for takedown in load_takedowns(self._index):
             if url := _blocked_url(takedown, spellings):

@@ -57,6 +57,12 @@ def test_search_does_not_import_crawling_or_excel_libraries(populated_dir: Path)
     assert not modules & {"scrapy", "openpyxl", "trafilatura", "dateparser"}
 
 
+def test_crawl_imports_no_digests_watches_or_channels() -> None:
+    modules = list_imported_modules("crawl", "no-such-site")
+    assert "aggregator.spiders.base" in modules
+    assert not modules & {"aggregator.digest", "aggregator.watch", "aggregator.channels", "trafilatura"}
+
+
 def test_the_help_imports_no_command() -> None:
     assert not list_imported_modules("--help") & {"aggregator.index", "aggregator.model", "scrapy", "lxml"}
 

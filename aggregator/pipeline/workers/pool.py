@@ -4,8 +4,9 @@ import asyncio
 import multiprocessing
 import os
 import signal
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import CancelledError, Future
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
 from importlib import import_module
@@ -18,7 +19,8 @@ from aggregator.errors import AggregatorError, BadSetting
 from aggregator.model import Page, Story
 from aggregator.parent_exit import signal_on_parent_exit
 from aggregator.pipeline.reuse import AnalysedStory
-from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool, fork_spare_workers
+from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool, fork_spare_workers, has_spare_workers
+from aggregator.pipeline.workers.template import TemplateProcess, is_safe_to_fork
 
 if TYPE_CHECKING:
     from aggregator.pipeline.read_stages import ReadPipeline
@@ -27,12 +29,14 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 PageOrStory = TypeVar("PageOrStory", Page, Story)
 
-PRELOADED = (  # the fork server imports these once for all workers
+PRELOADED = (  # the template or the fork server imports these once for all workers
     "aggregator.pipeline.workers.preload",  # first, because it pauses the garbage collector
     "aggregator.pipeline.read_stages",
     "aggregator.cli",  # otherwise each worker imports it again, as part of the main module
 )
 NICE = 5  # workers have a lower priority than the event loop
+
+_template: TemplateProcess | None = None  # set inside `worker_template`
 
 
 class UnreadablePage(AggregatorError):
@@ -61,7 +65,7 @@ class ReaderPool:
         # The fork server doesn't know the path of an egg, so it would load the default project's stages instead.
         context.set_forkserver_preload([] if project.runs_from_egg() else list(PRELOADED))
         project_dir = project.activate()
-        self._pool = ProcessPool(self.processes, context, _init_worker, (config, project_dir))
+        self._pool = ProcessPool(self.processes, context, _init_worker, (config, project_dir), _template)
 
     def submit(self, page: Page) -> "Future[Story]":
         """Return a future for the story of a page. It fails with Drop if the page is not a story."""
@@ -125,6 +129,25 @@ def fork_workers(config: Config) -> None:
     for module in PRELOADED:
         import_module(module)
     fork_spare_workers(_count_workers(config))
+
+
+@contextmanager
+def worker_template() -> Iterator[None]:
+    """Let the pools inside this block fork their workers from a copy of this process, as it is now.
+
+    Enter it after the imports that workers need too, and before the project's code runs or any file is opened. It does
+    nothing if the process has threads, or if `fork_workers` was called.
+    """
+    global _template
+    if has_spare_workers() or not is_safe_to_fork():
+        yield
+        return
+    template = _template = TemplateProcess(PRELOADED)
+    try:
+        yield
+    finally:
+        _template = None
+        template.close()
 
 
 def _count_workers(config: Config) -> int:

@@ -14,12 +14,14 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from multiprocessing.connection import Connection
 from multiprocessing.context import BaseContext
+from multiprocessing.process import BaseProcess
 from queue import SimpleQueue
 from threading import Lock, Thread
-from typing import Any
+from typing import Any, Self
 
 from aggregator.parent_exit import signal_on_parent_exit
 from aggregator.pipeline.blame import find_blamed_pipeline
+from aggregator.pipeline.workers.template import TemplateChild, TemplateProcess
 
 MAX_TASKS_PER_WORKER = 500  # a worker is then replaced, because it keeps the memory that its largest pages needed
 # One more spare worker is used for this many waiting tasks. Warming it up costs as much as reading several pages.
@@ -36,8 +38,13 @@ def fork_spare_workers(count: int) -> None:
     """
     context = multiprocessing.get_context("fork")
     for _ in range(count):
-        worker = _WorkerProcess(context, start=signal_on_parent_exit, arguments=(signal.SIGKILL,))
+        worker = _WorkerProcess.start(context, start=signal_on_parent_exit, arguments=(signal.SIGKILL,))
         _spare_workers.append(worker)
+
+
+def has_spare_workers() -> bool:
+    """Return whether workers are waiting for the next pool."""
+    return bool(_spare_workers)
 
 
 class ProcessExpired(Exception):
@@ -66,6 +73,7 @@ class ProcessPool:
     The pool is thread-safe. Ctrl-C does not reach the workers.
 
     start: is called with *arguments* in each new worker.
+    template: forks the workers, which is faster. If there is none, or if it has died, *context* starts them.
     """
 
     def __init__(
@@ -74,8 +82,10 @@ class ProcessPool:
         context: BaseContext,
         start: Callable[..., None] | None = None,
         arguments: tuple[Any, ...] = (),
+        template: TemplateProcess | None = None,
     ) -> None:
         self._context = context
+        self._template = template
         self._start = start
         self._arguments = arguments
         self._tasks: SimpleQueue[_Task | None] = SimpleQueue()  # None tells a thread to end
@@ -120,7 +130,8 @@ class ProcessPool:
 
     def _start_threads(self) -> None:
         """Start threads until there are as many as the pool needs now."""
-        if not _spare_workers and not self._threads:  # spare workers need no tracker, which is a new interpreter
+        has_forked_workers = _spare_workers or self._template  # they need no tracker, which is a new interpreter
+        if not has_forked_workers and not self._threads:
             self._start_resource_tracker()
         for number in range(len(self._threads), self._count_needed_workers()):
             thread = Thread(target=self._supervise, args=(number,), daemon=True)
@@ -173,29 +184,52 @@ class ProcessPool:
         return worker
 
     def _start_worker(self, number: int) -> "_WorkerProcess":
-        """Give a thread a spare worker or else a new one, and wait until it is ready."""
-        with self._lock:
-            spare = _spare_workers.pop() if _spare_workers else None
-        worker = spare or _WorkerProcess(self._context, self._start, self._arguments)
+        """Give a thread a worker, and wait until it is ready."""
+        forked_worker = self._take_forked_worker()
+        worker = forked_worker or _WorkerProcess.start(self._context, self._start, self._arguments)
         with self._lock:
             self._workers[number] = worker
             if self._is_closed:
                 worker.process.kill()
         worker.receive(timeout_s=None)  # wait until it has started
-        if spare and self._start:  # a spare worker was forked before this pool existed, so it hasn't called `start`
-            spare.run(_Task(self._start, self._arguments, timeout_s=None))
+        if forked_worker and self._start:
+            worker.run(_Task(self._start, self._arguments, timeout_s=None))
         return worker
+
+    def _take_forked_worker(self) -> "_WorkerProcess | None":
+        """Return a spare worker or one from the template, if possible. Neither has called this pool's `start`."""
+        with self._lock:
+            if _spare_workers:
+                return _spare_workers.pop()
+        if self._template:
+            with suppress(OSError):
+                return _WorkerProcess.from_template(self._template)
+        return None
 
 
 class _WorkerProcess:
     """A process and the pipe to it."""
 
-    def __init__(self, context: Any, start: Callable[..., None] | None, arguments: tuple[Any, ...]) -> None:
+    def __init__(self, process: BaseProcess | TemplateChild, connection: Connection) -> None:
         self.task_count = 0
-        self._connection, child_end = context.Pipe()
-        self.process = context.Process(target=_worker_main, args=(child_end, start, arguments), daemon=True)
-        self.process.start()
-        child_end.close()  # otherwise the pipe would stay open when the process dies
+        self.process = process
+        self._connection = connection
+
+    @classmethod
+    def start(cls, context: Any, start: Callable[..., None] | None, arguments: tuple[Any, ...]) -> Self:
+        """Start a worker with a context of multiprocessing."""
+        connection, child_end = context.Pipe()
+        with child_end:  # otherwise the pipe would stay open when the process dies
+            process = context.Process(target=_worker_main, args=(child_end, start, arguments), daemon=True)
+            process.start()
+        return cls(process, connection)
+
+    @classmethod
+    def from_template(cls, template: TemplateProcess) -> Self:
+        """Let a template fork a worker. Raises OSError if the template has died."""
+        connection, child_end = multiprocessing.Pipe()
+        with child_end:
+            return cls(template.start_worker(_worker_main, child_end), connection)
 
     @property
     def has_died(self) -> bool:
@@ -231,7 +265,9 @@ class _WorkerProcess:
         raise TimeoutError
 
 
-def _worker_main(connection: Connection, start: Callable[..., None] | None, arguments: tuple[Any, ...]) -> None:
+def _worker_main(
+    connection: Connection, start: Callable[..., None] | None = None, arguments: tuple[Any, ...] = ()
+) -> None:
     """Run tasks until the pipe is closed."""
     if start:
         start(*arguments)

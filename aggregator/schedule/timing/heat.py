@@ -4,7 +4,6 @@ from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
 from aggregator.query.nodes import Between
-from aggregator.search.analytics.hot_clusters import find_hottest
 
 KIND, KEY = "heat", "now"  # the entry in the key-value store that lists the sites
 WINDOW = timedelta(hours=24)  # older stories don't count
@@ -15,6 +14,8 @@ EXPIRY = timedelta(hours=1)
 
 def update_hot_sites(index: Index, now: datetime) -> tuple[str, ...]:
     """Find the sites of the hottest clusters, store them for all processes, and return them."""
+    from aggregator.search.analytics.hot_clusters import find_hottest  # slow to import, and crawls don't need it
+
     clusters = find_hottest(index, Between(now - WINDOW, None), now, MAX_CLUSTERS)
     hot_clusters = [cluster for cluster in clusters if cluster.heat >= MIN_HEAT]
     sites = sorted({site for cluster in hot_clusters for site in cluster.outlets})
