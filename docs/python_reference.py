@@ -31,8 +31,10 @@ SUPPORTED: dict[str, dict[str, tuple[str, ...]]] = {
             "stable_url",
             "alternative_urls",
             "parse",
+            "edit_item",
             "fail",
         ),
+        "aggregator.testing:read_saved_page": (),
     },
     "Stages": {
         "aggregator.stage:ReadStage": (),

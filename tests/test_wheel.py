@@ -1,5 +1,6 @@
 """The contents of the wheel, and that it works outside the checkout."""
 
+import re
 import subprocess
 import sys
 import tarfile
@@ -13,6 +14,9 @@ import pytest
 
 from aggregator import __version__
 from aggregator.demo.outlets import DemoOutlets
+from tests.support.articles import make_article_html
+from tests.support.backends import temporary_server_index
+from tests.support.mock_site import MockSite
 from tests.support.ports import find_free_ports
 from tests.support.virtualenv import VirtualEnv
 from tests.support.waiting import WAIT_LIMIT_S
@@ -167,6 +171,31 @@ def test_the_installed_program_crawls_searches_reads_and_serves(
 
 def test_the_installed_demo_runs(installed: VirtualEnv, tmp_path: Path) -> None:
     assert "Odessa Quill" in installed.run("aggregator", "demo", "--port", str(find_free_ports(4)), cwd=tmp_path)
+
+
+def _read_scrapy_recipe():
+    """Return the first section of docs/scrapy.md as a shell script. Each Python block begins with its file's name."""
+    section = (ROOT / "docs" / "scrapy.md").read_text(encoding="utf-8").split("\n## ")[1]
+    script = ""
+    for language, code in re.findall(r"```(\w+)\n(.*?)```", section, re.DOTALL):
+        script += code if language == "sh" else f"cat > {code.split()[1]} <<'END'\n{code}END\n"
+    return script
+
+
+@pytest.mark.elasticsearch
+def test_the_recipe_leads_from_a_spider_to_elasticsearch(installed, elasticsearch, tmp_path):
+    html = make_article_html("Odessa Quill opens a bakery").replace(
+        "<h1>", '<i class="credit" data-who="Petra Vale"></i><h1>'
+    )
+    with MockSite() as site, temporary_server_index(elasticsearch) as address:
+        site.put("/story/bakery", html)
+        site.add_feed("/feed", "/story/bakery")
+        script = _read_scrapy_recipe().replace("https://whisper.example", site.url(""))
+        script = script.replace("stories", address.rpartition("/")[2]).replace("http://localhost:9200", elasticsearch)
+        settings = {"ALLOWED_PRIVATE_HOSTS": site.address, "DOWNLOAD_DELAY": "0", "AUTOTHROTTLE_ENABLED": "no"}
+        output = installed.run("/bin/sh", "-ec", script, cwd=tmp_path, **settings)
+    assert "Odessa Quill opens a bakery ['Petra Vale'] {'length': 'short'}" in output
+    assert "2 passed" in output
 
 
 def _run(*arguments: str, cwd: Path) -> str:

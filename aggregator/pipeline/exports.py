@@ -32,9 +32,9 @@ _CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")  # terminals o
 
 
 def story_to_dict(story: Story) -> dict[str, Any]:
-    """Return a stored story as JSON values, with the EXPORT_FIELDS."""
+    """Return a stored story as JSON values, with the EXPORT_FIELDS, and with `custom` if it has any."""
     fields = _all_fields(story)
-    return {name: fields[name] for name in EXPORT_FIELDS}
+    return {name: fields[name] for name in (*EXPORT_FIELDS, "custom") if name in fields}
 
 
 def read_result(
@@ -53,6 +53,8 @@ def read_result(
     result = {name: fields.get(name) for name in READ_FIELDS}
     if story and story.published and story.published_offset is not None:
         result["published"] = utc_offset.to_local_time(story.published, story.published_offset).isoformat()
+    if story and story.custom:
+        result["custom"] = fields["custom"]
     return result | {
         "id": page_id,
         "url": url or result["url"],
@@ -94,26 +96,28 @@ def json_list(stories: Iterable[Story]) -> Iterator[str]:
     yield "[]\n" if is_empty else "\n]\n"
 
 
-def csv_lines(stories: Iterable[Story], separator: str = ",") -> Iterator[str]:
+def csv_lines(stories: Iterable[Story], separator: str = ",", *, has_custom: bool = False) -> Iterator[str]:
     """Yield a header, then one row for each story. Cells that a spreadsheet would run as formulas are escaped."""
-    for row in table_rows(stories):
+    for row in table_rows(stories, has_custom=has_custom):
         line = io.StringIO()
         writer = csv.writer(line, delimiter=separator, lineterminator="\r\n")
         writer.writerow(map(escape_formula, row))
         yield line.getvalue()
 
 
-def table_rows(stories: Iterable[Story]) -> Iterator[list[str]]:
-    """Yield the column names, then the cells of each story."""
-    yield list(EXPORT_FIELDS)
+def table_rows(stories: Iterable[Story], *, has_custom: bool = False) -> Iterator[list[str]]:
+    """Yield the column names, then the cells of each story. has_custom: add a last column for `custom`."""
+    columns = (*EXPORT_FIELDS, "custom") if has_custom else EXPORT_FIELDS
+    yield list(columns)
     for story in stories:
-        yield list(story_to_cells(story).values())
+        cells = story_to_cells(story)
+        yield [cells.get(name, "") for name in columns]
 
 
 def story_to_cells(story: Story) -> dict[str, str]:
     """Return the fields of a story as strings. Lists are joined with "; ".
 
-    People and credits are given by name, notices and edits by kind, media and author pages by URL.
+    People and credits are given by name, notices and edits by kind, media and author pages by URL. `custom` is JSON.
     """
     fields = story_to_dict(story)
     fields["people"] = [person["name"] for person in fields["people"]]
@@ -122,6 +126,8 @@ def story_to_cells(story: Story) -> dict[str, str]:
     fields["author_urls"] = list(fields["author_urls"].values())
     for name in ("notices", "edits"):
         fields[name] = [change["kind"] for change in fields[name]]
+    if story.custom:
+        fields["custom"] = jsonlines.dump(fields["custom"])
     return {name: _format_cell(value) for name, value in fields.items()}
 
 

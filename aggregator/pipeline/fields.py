@@ -2,30 +2,25 @@
 
 import logging
 from collections import deque
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from dataclasses import replace
-from datetime import UTC, datetime
-from functools import cache
-from typing import Any, Final
+from typing import Any
 
 from itemadapter import ItemAdapter
 from itemadapter.adapter import AdapterInterface
 from pydantic import ValidationError
 
+from aggregator.custom_fields import warn_once as warn_once
+from aggregator.custom_fields import with_custom
 from aggregator.errors import BadInput
-from aggregator.model import Story, from_dict, to_dict
+from aggregator.model import HEADLINE, Story
 from aggregator.pipeline.blame import blame_pipeline
 from aggregator.pipeline.item import Item
+from aggregator.pipeline.story_edits import EDITABLE_FIELDS, TEXT_FIELDS, edit_story
 from aggregator.pipeline.workers.pool import ReaderPool
-from aggregator.query.keywords import PLAIN_FIELDS
 
-log = logging.getLogger(__name__)
-TEXT_FIELDS: Final = frozenset({"title", "body", "extra_text", "language", "authors"})  # the input of the analysis
-EDITABLE_FIELDS: Final = TEXT_FIELDS | {
-    "url", "site", "author_urls", "published", "published_precision", "published_source", "updated", "image", "media",
-    "publisher", "is_free", "people", "attributions", "notices", *PLAIN_FIELDS,
-}  # fmt: skip
+log = logging.getLogger(__name__)  # release 0.3 offered this name
 
 
 class ItemFieldsAdapter(AdapterInterface):
@@ -40,7 +35,12 @@ class ItemFieldsAdapter(AdapterInterface):
         return issubclass(item_class, Item)
 
     def __getitem__(self, name: str) -> Any:
+        if name == "custom":
+            return self.item[name]
         return self._fields[name]
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._fields
 
     def __setitem__(self, name: str, value: Any) -> None:
         self._fields[name] = value
@@ -57,7 +57,10 @@ class ItemFieldsAdapter(AdapterInterface):
 
 def pending_edits(item: Item) -> dict[str, Any]:
     """Return the new values of the fields that pipelines have changed, and that the story doesn't have yet."""
-    return item.state.find_edits()
+    edits = item.state.find_edits()
+    if item.state.is_custom_edited:
+        edits["custom"] = item.state.fields.get("custom")
+    return edits
 
 
 async def apply_edits(item: Item, pool: ReaderPool) -> Item:
@@ -67,6 +70,8 @@ async def apply_edits(item: Item, pool: ReaderPool) -> Item:
     Raises BadInput if a value has the wrong type, and the errors of `ReaderPool.analyse`.
     """
     edits = _take_edits(item)
+    if item.story and item.state.is_custom_edited:
+        item = replace(item, story=with_custom(item.story, item.state.take_custom(item.story)))
     if not edits:
         return item
     try:
@@ -76,13 +81,20 @@ async def apply_edits(item: Item, pool: ReaderPool) -> Item:
         raise
     if not TEXT_FIELDS.isdisjoint(edits):
         analysed = await pool.analyse(story)
-        story = _edit_story(analysed, edits)  # people and credits that a pipeline has set win over those just found
+        story = _edit_story(analysed, _spider_tags(item) | edits)  # they win over the people and credits just found
     return replace(item, story=story)
+
+
+def _spider_tags(item: Item) -> dict[str, Any]:
+    """Return the people and credits that the spider has set for the story."""
+    if item.read.kind == HEADLINE:
+        return {}
+    return {name: value for name, value in item.page.spider_values.items() if name in ("people", "attributions")}
 
 
 def _take_edits(item: Item) -> dict[str, Any]:
     """Return the pending edits of editable fields, and warn of the others. Afterwards no edit is pending any more."""
-    edits = pending_edits(item)
+    edits = item.state.find_edits()
     if not edits:
         return {}
     editable = EDITABLE_FIELDS if item.story else frozenset()
@@ -94,47 +106,14 @@ def _take_edits(item: Item) -> dict[str, Any]:
     return {name: value for name, value in edits.items() if name in editable}
 
 
-@cache
-def warn_once(message: str) -> None:
-    """Log a mistake in a pipeline, which would otherwise be reported for every page."""
-    log.warning("%s", message)
-
-
 def _edit_story(story: Story, edits: Mapping[str, Any]) -> Story:
     """Return the story with these values. None stands for a field's default. Raises BadInput for an invalid value."""
-    fields = to_dict(story) | dict(edits)
-    if "people" in edits:
-        fields |= _split_people(edits["people"] or (), fields["mentions"])
-    given_fields = {name: value for name, value in fields.items() if value is not None}
     try:
-        edited = from_dict(Story, given_fields)
+        return edit_story(story, edits)
     except ValidationError as error:
         problem = error.errors()[0]
         name = problem["loc"][0]
         raise BadInput(f"a pipeline gave {name!r} an invalid value ({problem['msg']}) {story.url}") from None
-    return replace(edited, published=_to_utc(edited.published), updated=_to_utc(edited.updated))
-
-
-def _split_people(listed: Sequence[Any], mentions: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """Return the story's fields `people`, `names` and `mentions` for the one list of people that pipelines see.
-
-    Those in the gazetteer have an id, and go into `people`. The others go into `names`. The mentions of a person who
-    is no longer listed are removed.
-    """
-    names = [person for person in listed if isinstance(person, Mapping) and not person.get("id")]
-    people = [person for person in listed if person not in names]
-    ids = [person["id"] for person in people if isinstance(person, Mapping)]
-    remaining_mentions = [mention for mention in mentions if mention["person"] in ids]
-    return {"names": names, "people": people, "mentions": remaining_mentions}
-
-
-def _to_utc(time: datetime | None) -> datetime | None:
-    """Return the time in UTC. A time without a zone is taken to be in UTC already."""
-    if time is None:
-        return None
-    if time.tzinfo is None:
-        return time.replace(tzinfo=UTC)
-    return time.astimezone(UTC)
 
 
 # This makes `ItemAdapter` accept an `Item`. It stays a deque, because projects register adapters with `appendleft`.

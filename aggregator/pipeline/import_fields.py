@@ -48,6 +48,7 @@ FIELD_NAMES: Mapping[str, tuple[str, ...]] = {  # our field → its names in oth
     "fetched": ("fetched",),
     "removed": ("removed",),
     "promotion": ("promotion",),
+    "custom": ("custom",),
     **{name: (name, *field.aliases, *_SPANISH_NAMES.get(name, ())) for name, field in PLAIN_FIELDS.items()},
 }
 REQUIRED_FIELDS = ("url", "title")

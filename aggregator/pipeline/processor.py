@@ -1,7 +1,10 @@
 """Scrapy's ITEM_PROCESSOR. It gives a page an outcome whatever the project's own pipelines do with it."""
 
+import asyncio
 from collections import deque
 from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from scrapy.crawler import Crawler
@@ -14,6 +17,7 @@ from aggregator.pipeline.blame import blame_pipeline, describe_failure, pipeline
 from aggregator.pipeline.fields import pending_edits, warn_once
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.specs import is_news_spider
+from aggregator.pipeline.spider_values.collecting import collect_values, warn_of_page
 
 if TYPE_CHECKING:
     from aggregator.pipeline.run import Run
@@ -44,6 +48,7 @@ class ItemProcessor(ItemPipelineManager):
         """Return the item after all pipelines. Raises DropItem, or the error of a pipeline."""
         if not isinstance(item, Item):
             return await super().process_item_async(item)
+        item = await self._receive_from_spider(item)
         self._count_page_of_plain_spider(item)
         try:
             result = await super().process_item_async(item)
@@ -60,6 +65,17 @@ class ItemProcessor(ItemPipelineManager):
         elif item.state.outcome == "indexed" and pending_edits(item):
             warn_once(f"a pipeline edited a story that was already indexed; to index its edits, {ORDER_ADVICE}")
         return result
+
+    async def _receive_from_spider(self, item: Item) -> Item:
+        """Give the page its site and the spider's values, so that they are archived with it."""
+        assert self.crawler is not None
+        if self.run or item.story:
+            return item
+        if not item.page.site:
+            item = _with_site(item, self.crawler.spidercls.name)
+        if not item.state.fields:
+            return item
+        return await asyncio.to_thread(collect_values, item, partial(warn_of_page, item.page))  # dates parse slowly
 
     def _count_page_of_plain_spider(self, item: Item) -> None:
         """Count the page as discovered and fetched. A `NewsSpider` and a replay count their pages themselves."""
@@ -105,6 +121,12 @@ class ItemProcessor(ItemPipelineManager):
 
         assert self.crawler is not None
         return self.run or Run.of(self.crawler)
+
+
+def _with_site(item: Item, site: str) -> Item:
+    if item.state.fields.get("site") == "":
+        item.state.fields["site"] = item.state.original["site"] = site
+    return replace(item, page=replace(item.page, site=site), record=replace(item.record, site=site))
 
 
 def _make_naming_step(name: str) -> Callable[[Any], Any]:

@@ -78,6 +78,7 @@ class Reading:
     body: the <body> element of that tree.
     structured: the metadata that the page declares.
     is_prefilled: True if the story came complete from a feed or an import, so nothing is extracted from the HTML.
+    is_known_story: True if it is already settled that the page is a story, as when its spider has found the text.
     story: what the earlier stages have extracted.
     notes: the values that were considered for each field, which `aggregator read` shows.
     analysis_checksum: tells a later fetch of the page whether it can reuse the results of the stages. It is set after
@@ -89,6 +90,7 @@ class Reading:
         "_elements",
         "analysis_checksum",
         "body",
+        "is_known_story",
         "is_prefilled",
         "json_ld",
         "notes",
@@ -115,6 +117,7 @@ class Reading:
         self._cache: dict[Callable[[Reading], Any], Any] = {}
         self.notes: list[Note] = []
         self.is_prefilled = False
+        self.is_known_story = False
         self.analysis_checksum = ""
         declared_url = self.structured.canonicals[0].value if self.structured.canonicals else None
         canonical_url = choose_canonical_url(page.url, declared_url)

@@ -1,7 +1,7 @@
 """Checks a site by fetching its sources (feeds, sitemaps, listings) and one story."""
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
@@ -18,8 +18,10 @@ from aggregator.fetch.reasons import failure_reason
 from aggregator.model import HEADLINE, Page, Story
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import SiteState, site_state
+from aggregator.pipeline.item import Item
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.script_pages import needs_javascript
+from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.reading.headline import needs_headline_story
 from aggregator.sites.sources import extract_links
 from aggregator.spiders.base import NewsSpider
@@ -27,6 +29,7 @@ from aggregator.spiders.discovery import sitemaps
 from aggregator.spiders.discovery.article import page_from_feed
 from aggregator.spiders.discovery.limits import OnLimit, describe_size_limit
 from aggregator.spiders.discovery.links import Link
+from aggregator.spiders.support.item_editing import run_item_editor
 from aggregator.spiders.support.visit import FetchPage, PageChallenged, PageUnavailable, run_visits
 from aggregator.text.counts import pluralize
 from aggregator.text.urls import strip_trackers
@@ -203,7 +206,7 @@ class SiteChecker:
         counts.discovered = len(recent)
         for link in ([link for link in links if not _is_post(link)] or links)[:MAX_TRIES]:
             try:
-                page = await self._fetch_story(fetch, link)
+                page = self._with_spider_values(await self._fetch_story(fetch, link))
                 self.result.story = await asyncio.to_thread(self._extract_story, page)
             except AggregatorError as error:
                 reason = error.reason if isinstance(error, Drop) else str(error)
@@ -221,6 +224,7 @@ class SiteChecker:
             counts.posts += _is_post(link)
             self.result.findings.append(Finding("story", page.url))
             self.result.findings.extend(_check_field(self.result.story, name, self._zone) for name in FIELDS)
+            self.result.findings.extend(_describe_own_values(page, self.result.story))
             return
         if headline_link is None or not await self._check_headline(headline_link, headline_reason):
             self.result.findings.append(Finding("story", problem=problem))
@@ -270,6 +274,16 @@ class SiteChecker:
             raise
         return replace(page, listed=link.headline.published if link.headline else None)
 
+    def _with_spider_values(self, page: Page) -> Page:
+        """Return the page with the values of the site's `edit_item`. Each mistake in them becomes a finding."""
+
+        def report(problem: str) -> None:
+            self.result.findings.append(Finding("edit_item", problem=problem))
+
+        item = Item.of(page)
+        run_item_editor(self.site.edit_item, item, report)
+        return collect_values(item, report).page
+
     def _extract_story(self, page: Page) -> Story:
         try:
             return self.pipeline.read(page).story
@@ -298,7 +312,7 @@ def _is_post(link: Link) -> bool:
 
 def _is_required(finding: Finding) -> bool:
     is_source = " " in finding.field  # such as "feed URL"
-    return is_source or finding.field in ("story", *REQUIRED_FIELDS)
+    return is_source or finding.field in ("story", "edit_item", *REQUIRED_FIELDS)
 
 
 def _format_time(time: datetime, zone: ZoneInfo) -> str:
@@ -308,6 +322,13 @@ def _format_time(time: datetime, zone: ZoneInfo) -> str:
     except OverflowError:  # a feed may give the last moment of the year 9999
         local_time = time
     return f"{local_time:%Y-%m-%d %H:%M %Z}"
+
+
+def _describe_own_values(page: Page, story: Story) -> Iterator[Finding]:
+    if names := [name for name in page.spider_values if not name.startswith("published_")]:
+        yield Finding("edit_item", f"sets {', '.join(names)}")
+    if story.custom:
+        yield Finding("custom", ", ".join(f"{key}={value}" for key, value in story.custom.items()))
 
 
 def _check_field(story: Story, name: str, zone: ZoneInfo) -> Finding:

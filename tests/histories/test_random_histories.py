@@ -27,6 +27,25 @@ def pick(choices, position):
     return choices[position % len(choices)]
 
 
+def select_author(item, response):
+    item["authors"] = ["Petra Vale"]
+    item["custom"]["headline_chars"] = len(response.css("h1::text").get())
+
+
+def select_text(item, response):
+    """The text has the length of the extracted one, so that none of it counts as lost."""
+    item["body"] = [paragraph.replace("television", "Channel 44") for paragraph in response.css("p::text").getall()]
+    item["published"] = response.css("meta::attr(content)").get()
+    item["custom"]["desk"] = "harbour"
+
+
+def select_other_text(item, response):
+    item["body"] = [paragraph.replace("television", "Station 77") for paragraph in response.css("p::text").getall()]
+
+
+SELECTORS = st.sampled_from((select_text, select_author, select_other_text, None))
+
+
 class Histories(RuleBasedStateMachine):
     def __init__(self, folder, address):
         super().__init__()
@@ -40,11 +59,18 @@ class Histories(RuleBasedStateMachine):
         }  # since the last crawl; a repetition would show nothing new
         self.stack = ExitStack()
 
-    @initialize(has_numbers=st.booleans(), lacks_summaries=st.booleans(), is_blocking=st.booleans(), gap=POSITIONS)
-    def start(self, has_numbers, lacks_summaries, is_blocking, gap):
+    @initialize(
+        has_numbers=st.booleans(),
+        lacks_summaries=st.booleans(),
+        is_blocking=st.booleans(),
+        gap=POSITIONS,
+        edit_item=SELECTORS,
+    )
+    def start(self, has_numbers, lacks_summaries, is_blocking, gap, edit_item):
         self.outlet = ChangingOutlet(has_numbers=has_numbers, has_summaries=not lacks_summaries)
         self.outlet.is_blocking = is_blocking
         self.history = self.stack.enter_context(open_history(self.folder, self.outlet, self.address))
+        self.history.edit_item = edit_item
         self.outlet.publish()
         self.history.wait(gap)
         self.outlet.publish()
@@ -65,6 +91,11 @@ class Histories(RuleBasedStateMachine):
         for change in changes:
             self.change_outlet(*change)
         self.history.crawl(5, is_reversed=is_reversed, writes=writes)
+
+    @rule(edit_item=SELECTORS, changes=CHANGES, minutes=MINUTES)
+    def change_selectors_and_crawl(self, edit_item, changes, minutes):
+        self.history.edit_item = edit_item
+        self.crawl(changes, minutes, is_reversed=False)
 
     @rule(position=POSITIONS, changes=CHANGES, minutes=MINUTES)
     def correct_and_crawl(self, position, changes, minutes):

@@ -35,7 +35,12 @@ calls: list[str] = []
 def test_the_documented_pipeline_edits_stories_and_drops_them_permanently(
     project: Project, site: MockSite, program: str
 ) -> None:
-    example = (ROOT / "docs" / "scrapy.md").read_text(encoding="utf-8").split("```python\n")[1].split("```")[0]
+    example = (
+        (ROOT / "docs" / "scrapy.md")
+        .read_text(encoding="utf-8")
+        .split("# pipelines/house_style.py\n")[1]
+        .split("```")[0]
+    )
     (project.folder / "house_style.py").write_text(example, encoding="utf-8")
     site.put("/story/bakery", make_article_html("EXCLUSIVE: Zora Quill opens a bakery"))
     site.put("/story/lottery", make_article_html("Zora Quill wins the lottery"))

@@ -24,7 +24,7 @@ INTERNAL_FIELDS = {
 
 def test_each_field_of_a_story_is_exported_or_listed_as_internal() -> None:
     names = {field.name for field in dataclass_fields(Story)}
-    assert names - set(exports.EXPORT_FIELDS) == FLATTENED_FIELDS | INTERNAL_FIELDS
+    assert names - {*exports.EXPORT_FIELDS, "custom"} == FLATTENED_FIELDS | INTERNAL_FIELDS
 
 
 def test_an_exported_story_has_the_documented_fields_in_order() -> None:

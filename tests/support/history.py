@@ -45,6 +45,8 @@ class History:
         self.folder = config.archive_dir.parent
         self.hidden: dict[Post, str] = {}  # the id of each correction
         self.shown: dict[str, Post] = {}  # by story id
+        self.edit_item: Any = None  # the method of the spider
+        self._custom_keys: defaultdict[Post, set[str]] = defaultdict(set)
         self._clock = clock
         self._events: set[str] = set()
         self._text_chars: Counter[Post] = Counter()
@@ -57,7 +59,7 @@ class History:
     def crawl(self, minutes: int = 70, **options: Any) -> None:
         """Crawl after some minutes, and check the watch."""
         self.wait(minutes)
-        inline_crawl.crawl(self.config, self.outlet, **options)
+        inline_crawl.crawl(self.config, self.outlet, edit_item=self.edit_item, **options)
         self.check()
 
     def hide(self, post: Post) -> None:
@@ -195,6 +197,10 @@ class History:
         text_chars = max(len(story.body) for story in stories)
         assert text_chars >= self._text_chars[post], f"lost the text of {post.news!r}"
         self._text_chars[post] = text_chars
+        custom_keys = {key for story in stories for key in story.custom}
+        assert custom_keys >= self._custom_keys[post], f"lost a custom field of {post.news!r}"
+        self._custom_keys[post] = custom_keys
+        assert not any(story.custom or story.authors for story in stories if story.kind == HEADLINE)
         if not all(story.body for story in stories):
             self._was_bare.add(post)
         if post in self.outlet.served:
@@ -241,7 +247,8 @@ def open_history(
 def _assert_same_stories(before: list[Story], after: list[Story], source: str, ignored_mark: str = "") -> None:
     def summarise(story: Story) -> tuple[Any, ...]:
         marks = tuple(mark for mark in story_marks(story) if mark != ignored_mark)
-        return story.title, story.id[:8], story.canonical_url, marks, story.text_hash[:8]
+        own_values = story.authors, tuple(sorted(story.custom.items()))
+        return story.title, story.id[:8], story.canonical_url, marks, story.text_hash[:8], own_values
 
     old, new = set(map(summarise, before)), set(map(summarise, after))
     assert old == new, f"{source} gives {new - old} instead of {old - new}"

@@ -24,6 +24,7 @@ from aggregator.pipeline import run as run_module
 from aggregator.pipeline.crawl import replay_unfinished
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.run import Run
+from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.pipeline.workers import pool
 from aggregator.spiders import base
 from pipelines.archive import Archive
@@ -97,7 +98,13 @@ def inline_workers(config: Config) -> Iterator[None]:
 
 
 def crawl(
-    config: Config, outlet: ChangingOutlet, *, writes: float = inf, is_reversed: bool = False, **hooks: Any
+    config: Config,
+    outlet: ChangingOutlet,
+    *,
+    writes: float = inf,
+    is_reversed: bool = False,
+    edit_item: Any = None,
+    **hooks: Any,
 ) -> None:
     """writes: how many succeed; the run is then recovered from the archive. is_reversed: the order of responses."""
     with pytest.MonkeyPatch.context() as patch:
@@ -105,12 +112,12 @@ def crawl(
             run_module, "open_configured_index", lambda _: FailingIndex(open_configured_index(config), writes, **hooks)
         )
         with Run(config) as run:
-            asyncio.run(_crawl_site(run, outlet, is_reversed))
+            asyncio.run(_crawl_site(run, outlet, is_reversed, edit_item))
     assert not run.site_counts["quay"].quarantined
     replay_unfinished(config, lambda message: None)
 
 
-async def _crawl_site(run: Run, outlet: ChangingOutlet, is_reversed: bool) -> None:
+async def _crawl_site(run: Run, outlet: ChangingOutlet, is_reversed: bool, edit_item: Any = None) -> None:
     async def download(request: Request) -> Response:
         status, url, body = outlet.respond(request.url)
         content_type = "application/xml" if url in (FEED, SITEMAP) else "text/html"
@@ -125,11 +132,13 @@ async def _crawl_site(run: Run, outlet: ChangingOutlet, is_reversed: bool) -> No
             failure.request = request
             items = request.errback(failure)
         async for item in items:
+            item = collect_values(item, pytest.fail)
             with suppress(DropItem):
                 for stage in (Archive, Read, IndexStage):
                     item = await stage(run).process_item(item)
 
     spider = QuaySpider()
+    spider.edit_item = edit_item or spider.edit_item
     spider.run, spider.config = run, run.config
     spider.crawler = SimpleNamespace(engine=SimpleNamespace(download_async=download))
     requests = [request async for request in spider.start()]

@@ -10,6 +10,7 @@ from pathlib import Path
 from tests.support.waiting import WAIT_LIMIT_S
 
 OWN_PACKAGES = ("aggregator", "celebrity_aggregator", "_celebrity_aggregator", "_editable_impl_celebrity_aggregator")
+PYTEST_SCRIPT = "import pytest\n\nraise SystemExit(pytest.main())\n"
 SCRAPY_SCRIPT = "from scrapy.cmdline import execute\n\nif __name__ == '__main__':\n    execute()\n"
 
 
@@ -28,8 +29,9 @@ class VirtualEnv:
         """Run `pip install` without dependencies, which are already linked."""
         options = ("--quiet", "--no-deps", "--no-build-isolation", "--no-index", "--disable-pip-version-check")
         self.run("python", "-m", "pip", "install", *options, *requirements, cwd=self.bin_dir)
-        (self.bin_dir / "scrapy").write_text(f"#!{self.bin_dir / 'python'}\n{SCRAPY_SCRIPT}")
-        (self.bin_dir / "scrapy").chmod(0o755)
+        for name, script in (("scrapy", SCRAPY_SCRIPT), ("pytest", PYTEST_SCRIPT)):
+            (self.bin_dir / name).write_text(f"#!{self.bin_dir / 'python'}\n{script}")
+            (self.bin_dir / name).chmod(0o755)
 
     def run(self, *command: str, cwd: Path, returncode: int = 0, **settings: str) -> str:
         """Run an installed program, check its exit status and return its stdout."""

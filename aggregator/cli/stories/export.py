@@ -71,13 +71,15 @@ def export_stories(
     selection = Selection(celebrities or (), sites or (), since=since, until=until)
     with open_project_index(config) as index:
         query = selection.to_query(PersonLookup(config), Clock.of(config.timezone), index)
+        is_table = output_format not in ("jsonl", "json")  # whose columns must be known before its first row
+        has_custom = is_table and any(fields.get("custom") for fields in index.scan_fields(query, ["custom"]))
         stories = StoryCounter(index.scan(query))
         if out is None:
-            _export_to_stdout(stories, output_format, excel=excel)
+            _export_to_stdout(stories, output_format, excel=excel, has_custom=has_custom)
         else:
             with spinner("exporting stories") as update_spinner:
                 stories.on_progress = update_spinner
-                _export_to_file(stories, output_format, out, excel=excel)
+                _export_to_file(stories, output_format, out, excel=excel, has_custom=has_custom)
             print_message(f"wrote {out}: {pluralize(stories.count, 'story', 'stories')}")
         if not stories.count:
             for line in selection.explain_no_results(index, config):
@@ -100,26 +102,30 @@ class StoryCounter:
             yield story
 
 
-def _export_to_stdout(stories: Iterable[Story], output_format: ExportFormat, *, excel: bool) -> None:
+def _export_to_stdout(stories: Iterable[Story], output_format: ExportFormat, *, excel: bool, has_custom: bool) -> None:
     if output_format != "xlsx":
-        write_stdout(_serialize(stories, output_format, excel=excel))
+        write_stdout(_serialize(stories, output_format, excel=excel, has_custom=has_custom))
     elif sys.stdout.isatty():
         raise BadInput("cannot print a workbook to the terminal; use --out stories.xlsx")
     else:
-        sys.stdout.buffer.write(_make_workbook(stories))
+        sys.stdout.buffer.write(_make_workbook(stories, has_custom=has_custom))
 
 
-def _export_to_file(stories: Iterable[Story], output_format: ExportFormat, out: Path, *, excel: bool) -> None:
+def _export_to_file(
+    stories: Iterable[Story], output_format: ExportFormat, out: Path, *, excel: bool, has_custom: bool
+) -> None:
     if output_format == "xlsx":
-        save(out, _make_workbook(stories))
+        save(out, _make_workbook(stories, has_custom=has_custom))
         return
-    chunks = _serialize(stories, output_format, excel=excel)
+    chunks = _serialize(stories, output_format, excel=excel, has_custom=has_custom)
     save(out, _warn_about_long_rows(chunks) if output_format in SEPARATORS else chunks)
 
 
-def _serialize(stories: Iterable[Story], output_format: ExportFormat, *, excel: bool) -> Iterable[str]:
+def _serialize(
+    stories: Iterable[Story], output_format: ExportFormat, *, excel: bool, has_custom: bool
+) -> Iterable[str]:
     if output_format in SEPARATORS:
-        rows = exports.csv_lines(stories, SEPARATORS[output_format])
+        rows = exports.csv_lines(stories, SEPARATORS[output_format], has_custom=has_custom)
         return chain([BYTE_ORDER_MARK], rows) if excel else rows
     if output_format == "json":
         return exports.json_list(stories)
@@ -136,8 +142,8 @@ def _format_from_extension(out: Path | None) -> ExportFormat:
     return FORMAT_BY_EXTENSION.get(extension, "jsonl")
 
 
-def _make_workbook(stories: Iterable[Story]) -> bytes:
-    content, truncated = build_workbook(map(_convert_times, exports.table_rows(stories)))
+def _make_workbook(stories: Iterable[Story], *, has_custom: bool) -> bytes:
+    content, truncated = build_workbook(map(_convert_times, exports.table_rows(stories, has_custom=has_custom)))
     if truncated:
         limit = f"Excel's limit of {MAX_CELL_CHARS:,} characters"
         print_message(f"{truncated} cells were truncated to {limit}; export JSON Lines for the full text")

@@ -266,7 +266,10 @@ def _print_result(
         print_lines([jsonlines.dump(_result_to_json(result, reasons))])
         return
     stories = [hit.story for hit in result.response.hits]
-    write_stdout(exports.json_lines(stories) if output_format == "jsonl" else exports.csv_lines(stories))
+    if output_format == "jsonl":
+        write_stdout(exports.json_lines(stories))
+    else:
+        write_stdout(exports.csv_lines(stories, has_custom=any(story.custom for story in stories)))
     for line in format_facets(result.response, names):
         print_message(line)
     print_message(format_total(result.response))

@@ -6,6 +6,7 @@ from typing import Any
 
 from aggregator.errors import IndexUnavailable, IndexVersionError
 from aggregator.happenings.labels import label_happenings
+from aggregator.index.elastic.custom_mapping import add_custom_mapping
 from aggregator.index.elastic.documents import read_documents
 from aggregator.index.elastic.mapping import is_pending, page_document, page_record, parse_story, story_document
 from aggregator.index.elastic.migration_lock import MigrationLock
@@ -104,6 +105,8 @@ class Reindexer:
             "seq_no_primary_term": True,
         }
         for hits in self._server.scan_point_in_time(body, self._old, KEEP_ALIVE_S, shard=int(shard)):
+            if any("custom" in hit["_source"] for hit in hits):
+                add_custom_mapping(self._server, self._new)
             bulk_write(self._server, [self._copy_action(hit) for hit in hits])
             reached = int(hits[-1]["_seq_no"])
             self._save_checkpoint(shard, reached)

@@ -1,8 +1,6 @@
 """Builds conditional request headers, and converts response headers for a `Page`."""
 
-from scrapy.http import Response
-
-from aggregator.fetch import robots_tag
+from aggregator.fetch.page_headers import lower_headers as lower_headers
 from aggregator.model import PageRecord
 
 INDEXED_OUTCOMES = frozenset({"new", "changed", "unchanged"})
@@ -25,17 +23,3 @@ def _was_missing_last_time(record: PageRecord) -> bool:
 def decode_header(header: bytes | None) -> str | None:
     """Return the header as text, or None if it is missing or empty."""
     return header.decode("latin-1") if header else None
-
-
-def lower_headers(response: Response) -> dict[str, str]:
-    """The headers with lower-case names. A repeated header has its last value, except X-Robots-Tag, which has all.
-
-    The body has been decoded, so Transfer-Encoding is left out and Content-Length is corrected.
-    """
-    raw = {name.decode("latin-1").lower(): values for name, values in response.headers.items() if values}
-    headers = {name: values[-1].decode("latin-1") for name, values in raw.items() if name != "transfer-encoding"}
-    if "content-length" in headers:
-        headers["content-length"] = str(len(response.body))
-    if robots_tag.NAME in headers:
-        headers[robots_tag.NAME] = robots_tag.join_headers(tag.decode("latin-1") for tag in raw[robots_tag.NAME])
-    return headers

@@ -141,6 +141,21 @@ def test_the_crawl_key_can_write_stories_but_not_manage_indices(secured_server: 
         check_access_denied(lambda: Migration(server, name, lambda message: None).run(1, 0))
 
 
+def test_the_crawl_key_stores_custom_fields_once_another_key_has_mapped_them(secured_server, name, caplog):
+    with (
+        closing(secured_server.open_index(name, api_key=secured_server.create_api_key(name))) as admin,
+        closing(secured_server.open_index(name, api_key=secured_server.create_api_key(name, "crawl"))) as crawler,
+    ):
+        crawler.put([make_story("a", custom={"desk": "tv"}), make_story("plain")])
+        crawler.put([make_story("b", custom={"desk": "tv"})])
+        assert [story.custom for story in crawler.get(["a", "plain", "b"])] == [{}, {}, {}]
+        assert caplog.text.count("run `aggregator replay --all`") == 1
+
+        admin.put([make_story("a", custom={"desk": "tv"})])
+        crawler.put([make_story("c", custom={"rank": 2})])
+        assert [story.custom for story in crawler.get(["a", "c"])] == [{"desk": "tv"}, {"rank": 2}]
+
+
 def test_the_read_key_can_search_but_not_write(secured_server: SecuredServer, name: str) -> None:
     with closing(secured_server.open_index(name, api_key=secured_server.create_api_key(name))) as index:
         index.put([make_wire_story("a", "text", at=0, title="Zora"), make_wire_story("b", "text", at=1, title="Zora")])
