@@ -19,6 +19,8 @@ _WHEEL_PROJECT = PACKAGE_DIR / "_project"
 SHIPPED = _WHEEL_PROJECT if _WHEEL_PROJECT.is_dir() else PACKAGE_DIR.parent  # the default project
 SITES = ("aggregator.spiders",)  # the package of the built-in spiders
 
+_TEMPLATE = Path(__file__).parent / "template"  # the files that a new project has and the default one lacks
+_TEMPLATE_SUFFIX = ".tmpl"  # keeps tools from taking such a file for one of the program's; a copy loses it
 _SPIDER_MODULES_LINE = re.compile(r"^SPIDER_MODULES = .*?(?=  #|$)", re.MULTILINE)
 _MAX_MODULES_ON_ONE_LINE = 3
 _SPIDERS_INIT = """'''Your own spiders, one file per site. `aggregator sites add URL` generates one.
@@ -49,6 +51,7 @@ _README = """# A celebrity-news aggregator
 - `settings/people.toml` adds your own people to the gazetteer.
 - `spiders/` contains your own spiders. To crawl only these, remove "aggregator.spiders" from SPIDER_MODULES.
 - `pipelines/` contains the stages that each page goes through.
+- `tests/` contains a test of a spider on a saved page, as a model for yours. Run `pip install pytest`, then `pytest`.
 - `var/` is created by the first crawl. It contains the archive and the digests, and the index unless INDEX in
   `settings/index.py` names a server.
 
@@ -151,6 +154,7 @@ def _set_index(folder: Path, address: str) -> None:
 def _write_files(folder: Path, sites: Sequence[str]) -> None:
     for part in PARTS:
         _copy_contents(SHIPPED / part, folder / part)
+    _copy_contents(_TEMPLATE, folder)
     _set_spider_modules(folder / "settings" / "crawl.py", (*sites, "spiders"))
     _set_value(folder / "settings" / "crawl.py", "NEWSPIDER_MODULE", '"spiders"  # Where `scrapy genspider` writes.')
     _set_value(folder / "settings" / "operations.py", "ARCHIVE_PACKING", "True")
@@ -165,10 +169,10 @@ def _copy_contents(source: Path, target: Path) -> None:
     if not source.is_dir():
         shutil.copyfile(source, target)
         return
-    target.mkdir()
+    target.mkdir(exist_ok=True)
     for child in source.iterdir():
         if child.name != "__pycache__" and not child.name.startswith("."):
-            _copy_contents(child, target / child.name)
+            _copy_contents(child, target / child.name.removesuffix(_TEMPLATE_SUFFIX))
 
 
 def _set_value(settings_file: Path, name: str, literal: str) -> None:

@@ -29,7 +29,7 @@ class Owndesk(NewsSpider):
 
 def test_a_new_project_has_the_expected_files(project: Path) -> None:
     assert sorted(path.name for path in project.iterdir()) == [
-        ".gitignore", "README.md", "pipelines", "scrapy.cfg", "settings", "spiders",
+        ".gitignore", "README.md", "pipelines", "pytest.ini", "scrapy.cfg", "settings", "spiders", "tests",
     ]  # fmt: skip
     assert not list(project.rglob("*.pyc"))
 
@@ -177,3 +177,15 @@ def test_the_documented_crontab_finds_the_program_with_crons_path(project: Path)
     for command in commands:
         line = command.replace("/srv/aggregator", shlex.quote(str(project)))
         assert b"--due" in subprocess.check_output(["/bin/sh", "-c", f"{line} --help"], env={"PATH": "/usr/bin:/bin"})
+
+
+def test_plain_pytest_runs_the_model_test_and_a_copy_for_a_spider_of_the_project(project: Path) -> None:
+    (project / "spiders" / "owndesk.py").write_text(SPIDER, encoding="utf-8")
+    model = (project / "tests" / "test_example.py").read_text(encoding="utf-8")
+    copy = model.replace("(Example,", "(Owndesk,").replace('("Ada Lind",)', "()")  # it has no selector for authors
+    (project / "tests" / "test_owndesk.py").write_text(f"from spiders.owndesk import Owndesk\n{copy}", encoding="utf-8")
+    environment = {"XDG_CACHE_HOME": os.environ["XDG_CACHE_HOME"], "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    command = [Path(sys.executable).with_name("pytest")]
+    result = subprocess.run(command, cwd=project, env=environment, capture_output=True, encoding="utf-8")
+    assert "= 2 passed in " in result.stdout, result.stdout
+    assert not (project / "var").exists()
