@@ -14,6 +14,7 @@ from aggregator.digest.edition import (
     StoryLink,
     Trend,
 )
+from aggregator.digest.later_headlines import LaterHeadline
 from aggregator.digest.quotes import CreditedQuote, CreditedSummary
 from aggregator.digest.render import FORMATS, Format, file_name, render
 from aggregator.digest.selection import gather
@@ -31,6 +32,7 @@ __all__ = [
     "Edition",
     "Format",
     "ItemUpdate",
+    "LaterHeadline",
     "NewName",
     "Section",
     "StoredDigest",

@@ -6,7 +6,7 @@ from hashlib import blake2b
 
 from aggregator.channels import Channel
 from aggregator.channels.subscriptions import has_unsubscribed
-from aggregator.digest import CreditedQuote, Edition, ItemUpdate, StoryLink
+from aggregator.digest import CreditedQuote, Edition, ItemUpdate, LaterHeadline, StoryLink
 from aggregator.digest.editing import apply_stored_edits, event_stories
 from aggregator.digest.edits import DigestEdits, load_edits
 from aggregator.digest.outlets import outlet_name
@@ -34,6 +34,7 @@ class DraftItem:
     is_brief: bool
     headlines: tuple[StoryLink, ...]
     updates: tuple[ItemUpdate, ...] = ()
+    later: LaterHeadline | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,12 +99,12 @@ def _items(context: AppContext, edition: Edition) -> list[DraftItem]:
         teaser = event.teaser(), event.summary_credit
         headlines = _headlines(context, event.id, lead)
         item = DraftItem(event.id, lead, *teaser, event.quote, event.related, event.editor_note, False, headlines)
-        items.append(replace(item, updates=event.updates))
+        items.append(replace(item, updates=event.updates, later=event.later))
     for brief in edition.also:
         lead = StoryLink(brief.id, brief.title, brief.url, brief.outlet)
         headlines = _headlines(context, brief.event, lead)
         item = DraftItem(brief.event, lead, "", "", brief.quote, brief.related, brief.editor_note, True, headlines)
-        items.append(replace(item, updates=brief.updates))
+        items.append(replace(item, updates=brief.updates, later=brief.later))
     return items
 
 

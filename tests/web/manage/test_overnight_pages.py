@@ -52,3 +52,13 @@ def test_a_digest_of_several_days_does_not_publish_a_draft(user: FormUser) -> No
     user.sign_in("review")
     user.press(user.open(f"/editor/{THURSDAY}"), "Save the line", intro="Not yet public")
     assert "Not yet public" not in get_text(user.open("/digests/2026-11-20?since=tuesday"))
+
+
+@pytest.mark.parametrize("path", [f"/digests/{THURSDAY}", f"/editor/{THURSDAY}"])
+def test_a_page_has_a_later_headline(user: FormUser, path: str) -> None:
+    first = make_report("dock", "Tavian Brightwater plans a concert", NOON - DAY)
+    later = make_report("mole", "Tavian Brightwater will rest, <b>not</b> sing", NIGHT - DAY)
+    store_as_event(user.index, first, later)
+    user.index.refresh()
+    user.sign_in("review")
+    assert f"Later headline “{later.title}”" in get_text(user.open(path))

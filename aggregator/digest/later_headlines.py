@@ -1,0 +1,73 @@
+"""Finds a later headline that may take back the news of a digest's item. It is shown, and the reader judges it."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from aggregator.clusters.words import is_negated
+from aggregator.model import Story
+from aggregator.ranking.wording import has_wording
+
+
+@dataclass(frozen=True, slots=True)
+class LaterHeadline:
+    """A later headline of the same event that has a negation or a refusal. It may or may not change the news.
+
+    below: the id of the story below whose headline it is shown. story, title, url, outlet: those of its own story.
+    at: when it appeared, in the digest's time zone. is_day: only the date is known.
+    """
+
+    below: str
+    at: datetime
+    story: str
+    title: str
+    url: str
+    outlet: str
+    is_day: bool = False
+
+    @property
+    def heading(self) -> str:
+        """Return the label as readers see it."""
+        return "Later headline"
+
+    @property
+    def time_text(self) -> str:
+        """Return its time in the form "21 November, 02:00", or only the date."""
+        day = f"{self.at.day} {self.at:%B}"
+        return day if self.is_day else f"{day}, {self.at:%H:%M}"
+
+    @property
+    def text(self) -> str:
+        """Return the label, the headline, the outlet and the time on one line."""
+        return f"{self.heading}: “{self.title}” ({self.outlet}, {self.time_text})"
+
+
+def is_negative(title: str) -> bool:
+    """Return whether an English headline has a negation or a refusal. A cancellation is neither."""
+    return is_negated(title) or has_wording(title, "negative")
+
+
+def choose_later_story(shown: Story, title: str, stories: Iterable[Story], zone: ZoneInfo) -> Story | None:
+    """Return the latest of these stories with a negative headline after that of *shown*, unless that is negative too.
+
+    An original comes before any duplicate. The result is *shown* itself if its outlet has rewritten the headline.
+
+    title: the headline of *shown* as the digest has it.
+    """
+    if is_negative(title) or not _is_english(shown):
+        return None
+    negative = (story for story in stories if _is_english(story) and is_negative(story.title))
+    later = [story for story in negative if story.id == shown.id or _is_later(story, shown, zone)]
+    return max(later, key=lambda story: (story.duplicate_of is None, story.time, story.id), default=None)
+
+
+def _is_english(story: Story) -> bool:
+    return (story.language or "en").startswith("en")
+
+
+def _is_later(story: Story, shown: Story, zone: ZoneInfo) -> bool:
+    """Return whether a story came after another. Within a day, that is unknown if one of them has only a date."""
+    if "day" in (story.published_precision, shown.published_precision):
+        return story.local_time(zone).date() > shown.local_time(zone).date()
+    return story.time > shown.time
