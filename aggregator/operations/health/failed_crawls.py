@@ -7,11 +7,15 @@ from datetime import datetime, timedelta
 from itertools import takewhile
 from typing import NamedTuple
 
+from aggregator.drops import NotFound
 from aggregator.operations.crawl_history import CrawlHistory, CrawlSummary
 from aggregator.operations.site_status import PLACEHOLDER_PAGES
+from aggregator.revisions.removal import GONE_STATUSES
 from aggregator.text.counts import pluralize
 
 MIN_FAILED_PAGES = 2  # a single page that fails says nothing about its site
+# A site that says that a page is missing has answered, so its broken links are no outage.
+MISSING_PAGES = frozenset({NotFound.reason, *(f"http {status}" for status in GONE_STATUSES)})
 # More than this share of the sites must fail. The others have not been crawled since, and may well work.
 FAILING_SHARE = 2 / 3
 QUARANTINED_SHARE = 1 / 2  # this is lower, because a site with nothing new never shows that a pipeline is broken
@@ -121,15 +125,16 @@ def _failure_period(history: CrawlHistory) -> _Period | None:
 
 
 def _is_failed(crawl: CrawlSummary) -> bool:
-    """Return whether a crawl could read none of the site's sources, or none of its pages."""
+    """Return whether a crawl could read none of the site's sources, or none of the pages that exist."""
     if crawl.discovery_failed and not crawl.counts.get("sources"):
         return not crawl.counts.get("new")  # checking stored stories for edits brings no news
     if _has_news(crawl):
         return False
     if crawl.counts.get("quarantined"):
         return True
-    placeholders = sum(crawl.dropped.get(reason, 0) for reason in PLACEHOLDER_PAGES)
-    failed_pages = sum(crawl.failed.values()) + placeholders
+    placeholders = {reason: crawl.dropped.get(reason, 0) for reason in PLACEHOLDER_PAGES}
+    failures = Counter(crawl.failed) + Counter(placeholders)
+    failed_pages = sum(count for reason, count in failures.items() if reason not in MISSING_PAGES)
     return failed_pages >= MIN_FAILED_PAGES and not crawl.counts.get("unchanged")
 
 

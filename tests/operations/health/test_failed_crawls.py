@@ -65,3 +65,18 @@ def test_a_replay_of_the_quarantine_ends_the_failure(crawls: Index) -> None:
     assert has_stopped(crawls, "quay")
     record_replay(crawls, {"quay": WORKS}, NOON + timedelta(hours=2))
     assert not has_stopped(crawls, "quay")
+
+
+@pytest.mark.parametrize(
+    ("counts", "is_outage"),
+    [
+        (CrawlCounts(sources=1, discovered=2, failed=Counter({"http 404": 2})), False),
+        (CrawlCounts(sources=1, discovered=3, failed=Counter({"http 410": 2, "timeout": 1})), False),
+        (CrawlCounts(sources=1, discovered=3, fetched=3, dropped=Counter(soft_404=3)), False),
+        (CrawlCounts(sources=1, discovered=4, failed=Counter({"http 404": 2, "http 502": 2})), True),
+        (CrawlCounts(discovery_failed=Counter({"http 404": 1})), True),
+    ],
+)
+def test_links_to_missing_pages_are_no_outage(crawls: Index, counts: CrawlCounts, is_outage: bool) -> None:
+    record(crawls, "quay", {0: WORKS, 30: counts, 60: counts, 90: counts})
+    assert has_stopped(crawls, "quay") == is_outage
