@@ -3,6 +3,7 @@
 import re
 from typing import Protocol
 
+from aggregator.clusters.shown_labels import MAX_SOURCE_START
 from aggregator.clusters.words import stems
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Evidence, Mention, TaggedPerson
@@ -33,6 +34,8 @@ class LabelledStory(Protocol):
     @property
     def evidence(self) -> Evidence | None: ...
     @property
+    def evidence_start(self) -> int: ...
+    @property
     def happenings(self) -> tuple[str, ...]: ...
 
 
@@ -46,17 +49,36 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
         return False
     if story.id == shown.id or not (shown.language or "en").startswith("en"):
         return True  # denials are English, so only the event connects them with a headline in another language
-    is_contested = shown.evidence is not None and shown.evidence.label in _CONTESTED_LABELS
-    if is_contested and _subjects(story) & _subjects(shown):
-        return True
     names = " ".join(mention.text for mention in shown.mentions if mention.field == "title")
     claim = stems(shown.title) - stems(names)
+    is_contested = _is_contested(shown, claim, story)
+    if is_contested and _subjects(story) & _subjects(shown):
+        return True
     denied = stems(_BACKGROUND.sub("", story.title)) | stems(_BACKGROUND.sub("", story.evidence.sentence))
     is_same_happening = bool(_SPECIFIC_HAPPENINGS.intersection(story.happenings, shown.happenings))
-    if is_same_happening and claim & stems(" ".join(_DENIED_WORDS.findall(story.title))):
+    if is_same_happening and claim & _denied_words(story):
         return True
     needs_one_word = is_contested or len(claim) <= MAX_SHORT_HEADLINE_WORDS
     return len(claim & denied) >= min(len(claim), 1 if needs_one_word else MIN_SHARED_WORDS)
+
+
+def _is_contested(shown: LabelledStory, claim: frozenset[str], denial: LabelledStory) -> bool:
+    """Return whether the headline of *shown* is an accusation or a rumour. claim: its stems, without names.
+
+    A label from far down in the text may belong to a side matter. It counts only if its sentence or the denial is on
+    the topic of the headline.
+    """
+    if shown.evidence is None or shown.evidence.label not in _CONTESTED_LABELS:
+        return False
+    if shown.evidence_start <= MAX_SOURCE_START:
+        return True
+    if set(shown.happenings) & set(denial.happenings) or claim & _denied_words(denial):
+        return True
+    return len(claim & stems(shown.evidence.sentence)) >= MIN_SHARED_WORDS
+
+
+def _denied_words(denial: LabelledStory) -> frozenset[str]:
+    return stems(" ".join(_DENIED_WORDS.findall(denial.title)))
 
 
 def _subjects(story: LabelledStory) -> set[str]:

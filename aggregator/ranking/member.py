@@ -53,6 +53,11 @@ class Member:
         """The evidence of its citation."""
         return self.citation.evidence if self.citation else None
 
+    @property
+    def evidence_start(self) -> int:
+        """The offset of that evidence in the story's body, as in `Story`."""
+        return self.citation.evidence_start if self.citation else 0
+
     @classmethod
     def from_story(cls, story: Story) -> Self:
         """The member for a stored story."""

@@ -75,3 +75,24 @@ def test_a_rumour_keeps_its_denial_even_if_its_source_is_quoted_far_down() -> No
     rumour = make_headline("Zora Quill expecting first child ahead of lavish summer wedding", "unnamed_source")
     rumour = replace(rumour, main_claim=Claim("rumour", "insider", evidence=Span(3000, 3050)))
     assert denies(make_headline("Zora Quill denies pregnancy rumours", "denial", minute=9), rumour)
+
+
+@pytest.mark.parametrize(
+    ("title", "happenings", "start", "is_denied"),
+    [
+        ("Zora Quill closes in on rival as harbour town prepares to vote", (), 3000, False),
+        ("Zora Quill sleeps alone on houseboat during long cold winter", (), 100, True),
+        ("Zora Quill heading for divorce following long cold winter", ("split",), 3000, True),
+        ("Zora Quill fights to save marriage following long cold winter", (), 3000, True),
+    ],
+)
+def test_gossip_far_down_brings_its_denial_only_to_a_headline_on_its_topic(title, happenings, start, is_denied):
+    story = replace(
+        make_headline(title),
+        happenings=happenings,
+        evidence=Evidence("unnamed_source", "The two have things to mend, an insider said.", "body"),
+        main_claim=Claim("rumour", "insider", evidence=Span(start, start + 45)),
+    )
+    denial = replace(make_headline("Zora Quill denies trouble in marriage", "denial", minute=9), happenings=("split",))
+    assert denies(denial, story) == is_denied
+    assert denies(Member.from_story(denial), Member.from_story(story)) == is_denied
