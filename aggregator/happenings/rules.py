@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from aggregator.happenings.grammar import Headline, is_passive, is_verb
 from aggregator.happenings.patterns import section_pattern
 
-_OF_COUPLES = frozenset({"split", "engaged", "married", "pregnant", "birth", "miscarriage", "dating"})
+OF_COUPLES = frozenset({"split", "engaged", "married", "pregnant", "birth", "miscarriage", "dating"})
 _OF_OPPONENTS = frozenset({"lawsuit", "feud"})
 
 
@@ -36,7 +36,7 @@ def read_by_rules(headline: Headline, kind: str, about: frozenset[str]) -> Itera
     for cue in section_pattern("headlines.txt", kind).finditer(headline.text):
         people = find_parties(headline, cue, kind, about)
         is_noun = not is_verb(cue) if kind in ("death", "arrest") else headline.is_definite(cue)
-        is_reference = is_noun and kind not in _OF_COUPLES and not headline.is_new(cue)
+        is_reference = is_noun and kind not in OF_COUPLES and not headline.is_new(cue)
         yield HappeningMention(kind, people, headline.is_passing(cue), headline.is_rumour(cue), is_reference)
 
 
@@ -49,7 +49,7 @@ def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: froze
     if headline.is_passing(cue) and headline.has_several_subjects(cue):
         return frozenset(headline.names_beside(cue))
     if kind not in _OF_OPPONENTS:
-        return frozenset(headline.parties(cue, "partner" if kind in _OF_COUPLES else ""))
+        return frozenset(headline.parties(cue, "partner" if kind in OF_COUPLES else ""))
     if is_passive(cue):
         return frozenset(headline.parties(cue))
     # The sides of a dispute can stand anywhere: "NAME's former driver says that she never paid, in new lawsuit".

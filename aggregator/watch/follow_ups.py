@@ -1,11 +1,12 @@
 """Two lenient rules for the later headlines of an event, where a reader prefers a repeat to a miss."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterable, Sequence
 
 from aggregator.happenings.grammar import strip_background
-from aggregator.happenings.news import happening_mentions
+from aggregator.happenings.news import happening_mentions, title_mentions
 from aggregator.happenings.patterns import section_pattern
-from aggregator.happenings.rules import HappeningMention
+from aggregator.happenings.rules import OF_COUPLES, HappeningMention
 from aggregator.model import Story
 from aggregator.ranking.developments import is_denial
 from aggregator.ranking.overtaking import DISTINCT_HAPPENINGS
@@ -13,12 +14,13 @@ from aggregator.ranking.wording import has_wording, stems
 
 MIN_NEW_WORDS = 2
 HEARSAY_LABELS = ("reportedly", "unnamed_source")
+_AS_WELL = re.compile(r"\b(?:also|both|too)\b", re.IGNORECASE)
 
 
 def states_first(story: Story, earlier: Sequence[Story]) -> bool:
     """Return whether a headline is the first to state a major happening as a fact.
 
-    The earlier ones may have had it as a rumour, in passing, in a denial, or of somebody else.
+    The earlier ones may have had it as a rumour, in passing, in a denial, or of somebody other than the partner.
     """
     stated = _stated_happenings(story)
     if not stated:
@@ -26,7 +28,8 @@ def states_first(story: Story, earlier: Sequence[Story]) -> bool:
     if any(_reports_same_relative(story, other) for other in earlier):
         stated = [mention for mention in stated if mention.kind != "death"]
     known = [mention for other in earlier for mention in _known_happenings(other)]
-    return any(not any(_is_same(mention, other) for other in known) for mention in stated)
+    new = [mention for mention in stated if not any(_is_same(mention, other) for other in known)]
+    return any(not _is_known_of_partner(mention.kind, story, earlier) for mention in new)
 
 
 def has_new_words(story: Story, known_words: set[str]) -> bool:
@@ -43,6 +46,29 @@ def _known_happenings(story: Story) -> list[HappeningMention]:
     presumes_death = _presumes_death(story)
     mentions = _major_mentions(story)
     return [mention for mention in mentions if mention.is_stated or (mention.kind == "death" and presumes_death)]
+
+
+def _is_known_of_partner(kind: str, story: Story, earlier: Sequence[Story]) -> bool:
+    """Return whether a headline states a happening of a couple, and an earlier one gave it of one of the two alone."""
+    pair = _people_of(kind, _stated_happenings(story))
+    if kind not in OF_COUPLES or not _are_named_as_couple(pair, story):
+        return False
+    known_people = (_people_of(kind, _known_happenings(other)) for other in earlier)
+    return any(people and people <= pair for people in known_people)
+
+
+def _people_of(kind: str, mentions: Iterable[HappeningMention]) -> set[str]:
+    return {person for mention in mentions if mention.kind == kind for person in mention.people}
+
+
+def _are_named_as_couple(people: set[str], story: Story) -> bool:
+    """Return whether these are two people, and the headline doesn't give each of them news of their own."""
+    if len(people) != 2 or _AS_WELL.search(story.title):
+        return False
+    names = [name for name in title_mentions(story) if name.person in people]
+    start = min((name.end for name in names), default=0)
+    end = max((name.start for name in names), default=0)
+    return not has_wording(story.title[start:end].strip(), "separate")
 
 
 def _presumes_death(story: Story) -> bool:

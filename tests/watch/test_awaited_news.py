@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from aggregator.model import Evidence, Fetch, Notice, Story
+from aggregator.model import Evidence, Fetch, Mention, Notice, Story
 from aggregator.store.entries import update_entry
 from aggregator.watch.events import fingerprint_stories
 from aggregator.watch.follow_ups import states_first
@@ -157,3 +157,26 @@ def test_an_upgrade_sends_only_the_follow_ups_that_the_earlier_release_had_not_c
     if is_checked_in_between:
         assert check(subscriber, 2.5, FIRST, LOAVES) == []
     assert check(subscriber, 4, FIRST, LOAVES, OVEN) == [OVEN.title]
+
+
+@pytest.mark.parametrize(
+    ("first", "later", "is_new"),
+    [
+        ("is pregnant", "and {} are expecting their first child", False),
+        ("is pregnant", "is pregnant and expecting first baby with {}", False),
+        ("is engaged", "is engaged to {}", False),
+        ("files for divorce", "and {} split", False),
+        ("arrested at the harbour", "and {} arrested at the harbour", True),
+        ("dies at 70", "and {} found dead", True),
+        ("is pregnant", "and {} are engaged", True),
+        ("is engaged", "is engaged, and {} is engaged too", True),
+        ("is engaged", "is engaged, days after {} got engaged", True),
+    ],
+)
+def test_only_what_a_couple_shares_is_known_of_the_second_person(first: str, later: str, is_new: bool) -> None:
+    story = make_story(later.format(TAVIAN.name), 2)
+    start = story.title.index(TAVIAN.name)
+    mention = Mention(TAVIAN.id, "title", start, start + len(TAVIAN.name), TAVIAN.name, "name", 1)
+    story = replace(story, people=(ODALYS, replace(TAVIAN, role="about")), mentions=(*story.mentions, mention))
+    assert states_first(story, [])
+    assert states_first(story, [make_story(first)]) == is_new
