@@ -9,11 +9,13 @@ from functools import cache
 from pathlib import Path
 
 from aggregator.query.analysis import words
-from aggregator.query.nodes import And, Node, Not, Phrase, TextField, Words, any_of
+from aggregator.query.nodes import And, Exact, Node, Not, Phrase, TextField, Words, any_of
 from aggregator.text.wordlists import read_list
 
 DATA = Path(__file__).parent / "data" / "senses.txt"
 IN_HEADLINE = "~"
+_BARE_GENITIVE_LANGUAGES = ("da", "de", "nb", "nl", "no", "sv")  # they write "Williams" for "William's"
+OTHER_NAME_SIZE = 2 + len(_BARE_GENITIVE_LANGUAGES)  # the conditions that `exclude_other_name` adds, at most
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +56,14 @@ def keep_sense(node: Words | Phrase, sense: Sense) -> Node:
     other_words = [form for form in (*sense.other_forms, *sense.headline_forms) if " " not in form]
     has_only_others = And((_match_any(other_words, node.field), *map(Not, evidence)))
     return And((node, Not(has_only_others)))
+
+
+def exclude_other_name(name: str, other: str, field: TextField | None) -> Node:
+    """Return a filter against the stories that lack a name, but have another one with its stem."""
+    has_only_other = [_match_any([other], field), Not(_match_any([name], field))]
+    if len(other) > len(name):
+        has_only_other += [Not(Exact("language", code)) for code in _BARE_GENITIVE_LANGUAGES]
+    return Not(And(tuple(has_only_other)))
 
 
 def _match_any(forms: Iterable[str], field: TextField | None) -> Node:

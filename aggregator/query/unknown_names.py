@@ -19,6 +19,12 @@ def match_unknown_name(name: str) -> Node:
     return Or((Exact("name", name), Phrase(name) if " " in name else Words(name)))
 
 
+def match_unknown_word(name: str, *, is_about: bool = False) -> Node:
+    """The stories that print a name of one word in just this form. is_about: as in `match_about_unknown_name`."""
+    printed = Or((Exact("name", name), Phrase(name, is_exact=True, has_spellings=False)))
+    return And((printed, Constant(match_subject(name), 0))) if is_about else printed
+
+
 def match_about_unknown_name(name: str) -> Node:
     """Those stories of `match_unknown_name` that are about the person, with the same scores."""
     return And((match_unknown_name(name), Constant(match_subject(name), 0)))
@@ -35,7 +41,7 @@ def subject_term(name: str) -> str:
 
 
 def find_unknown_names(node: Node) -> tuple[str, ...]:
-    """The full names that a query looks for with `match_unknown_name`, without those that it excludes."""
+    """The full names of `match_unknown_name` and the names of `match_unknown_word` that a query asks for."""
     return tuple(dict.fromkeys(_walk(node)))
 
 
@@ -48,6 +54,8 @@ def describe_unknown_name(name: str, similar: Sequence[str] = ()) -> str:
 
 def _walk(node: Node) -> Iterator[str]:
     match node:
+        case Or((Exact("name", name), _)) if node == match_unknown_word(name):
+            yield name
         case And(parts) | Or(parts) | Best(parts):
             for part in parts:
                 if isinstance(part, Phrase) and Exact("name", part.text) in parts and is_full_name(part.text):

@@ -1,6 +1,6 @@
 """Which words of a query may be a name, and which known name a misspelt one is similar to."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import pairwise
 
 from rapidfuzz import fuzz, process
@@ -8,6 +8,7 @@ from rapidfuzz import fuzz, process
 from aggregator.people import english
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import load_vocabulary
+from aggregator.query.analysis import fuzzy_matches
 from aggregator.search.topics import find_topic
 
 # Similarities are from 0 to 100.
@@ -88,6 +89,14 @@ def _is_misspelling(written: str, spelling: str, similarity: float) -> bool:
     is_close = min(word_similarities) >= (MIN_REST_SIMILARITY if 100 in word_similarities else MIN_EACH_SIMILARITY)
     is_partly_right = begins_alike and is_close and (100 in word_similarities or not is_ordinary(written))
     return is_partly_right or (similarity >= MIN_NAME_SIMILARITY and min(word_similarities) >= MIN_WORD_SIMILARITY)
+
+
+def resembles_name_word(word: str, names: Iterable[str]) -> bool:
+    """Whether a normalised word is a part of one of these names. A longer word may have one typo."""
+    text = " \n ".join(names)
+    if f" {word} " in f" {text} ":
+        return True
+    return len(word) >= MIN_SINGLE_CHARS and any(fuzzy_matches(word, text.split(), edits=1))
 
 
 def is_ordinary(name: str) -> bool:

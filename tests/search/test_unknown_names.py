@@ -22,6 +22,7 @@ NOTE = "No celebrity called 'Nora Quill' is known, so the name was searched for 
 STORIES = (
     make_story("boxer", "Nora Quill Wins Her Last Fight", "", at=9, cluster="boxer"),
     make_story("apart", "Nora Lind sells a quill", "", at=10),
+    make_story("word", "Vexx0 cancels 2031 tour of a lighthouse with Thornbi", "", at=10),
     make_story("rare", "Zorra Quill opens a shop", "", at=10),
     *(make_story(f"star-{n}", f"Zora Quill films scene {n}", "", at=9, people=(ZORA,)) for n in range(3)),
 )
@@ -86,3 +87,16 @@ def test_a_weekly_watch_reports_on_an_unknown_name(index: Index) -> None:
     query = WatchQueryParser.from_gazetteer(lambda: GAZETTEER, CLOCK).parse(watch.query)
     report = weekly_report(index, GAZETTEER, watch, query.node, day(16))
     assert {person.name: person.totals.stories for person in report.people} == {"Zora Quill": 3, "Nora Quill": 1}
+
+
+@pytest.mark.parametrize("is_about", [False, True])
+def test_a_filter_searches_for_an_unknown_name_of_one_word_and_says_so(index: Index, is_about: bool) -> None:
+    query = match_name("vexx0", GAZETTEER, index, is_about=is_about)
+    assert query is not None
+    assert [story.id for story in index.scan(query)] == ["word"]
+    assert "'vexx0' is known" in describe_unknown_names(query, lambda: GAZETTEER)[0]
+
+
+@pytest.mark.parametrize("word", ["Thornbi", "Zora", "tour", "Lighthouse", "with", "2031", "Unprintedd", "", "*"])
+def test_a_filter_refuses_any_other_single_word(index: Index, word: str) -> None:
+    assert match_name(word, GAZETTEER, index) is None
