@@ -20,10 +20,11 @@ class ChatMarkup:
     escape: Callable[[str], str]
     format_link: Callable[[str, str], str]
     bold: str = ""
+    line_break: str = "\n"
 
     def format_item(self, item: ChatItem) -> str:
         title = self.format_link(item.title, quote_url(item.url)) if item.url else self.escape(item.title)
-        return "\n".join(filter(None, (title, self.escape(sanitize(item.note)))))
+        return self.line_break.join(filter(None, (title, self.escape(sanitize(item.note)))))
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +49,7 @@ def split_message(message: Message, markup: ChatMarkup, max_chars: int) -> list[
         paragraphs, separator = [markup.format_item(item) for item in items], _SEPARATOR
     else:
         lines = (line for text in message.text.strip().split("\n") for line in _wrap_line(text, markup, room))
-        items, paragraphs, separator = [], list(lines), "\n"
+        items, paragraphs, separator = [], list(lines), markup.line_break
     groups = _group_by_length(paragraphs, separator, room)
     return [
         ChatPart(

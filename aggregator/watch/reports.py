@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 from hashlib import blake2b
 
 from aggregator.channels import ChatItem, Message, Sender
+from aggregator.channels.mail import inline_css
 from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.errors import BadInput
@@ -91,7 +92,7 @@ def report_message(report: CoverageReport, watch: Watch, config: Config, now: da
         series=watch.name,
         subject=mail.subject,
         text=mail.text,
-        html=mail.html,
+        html=inline_css(mail.html),
         data={"type": "report", "watch": watch.name, "report": mail.data},
         headlines=tuple(_chat_items(report)),
         heading=mail.subject,

@@ -83,7 +83,7 @@ def test_discord_gets_no_backslash_inside_a_link(url: str) -> None:
 def test_teams_gets_markdown(url: str) -> None:
     assert render_text(url) == (
         "**harbour: 2 events**\n\n"
-        "[Odalys buys \\<a\\> & \\[b\\]](https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce)\nQuay \\@everyone\n\n"
+        "[Odalys buys \\<a\\> & \\[b\\]](https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce)\n\nQuay \\@everyone\n\n"
         "A second"
     )
 
@@ -94,6 +94,16 @@ def test_teams_gets_markdown(url: str) -> None:
 )
 def test_a_headline_in_the_subject_is_not_repeated(subject: str, expected: str) -> None:
     assert render_text(SLACK, replace(MESSAGE, subject=subject, headlines=MESSAGE.headlines[1:])) == expected
+
+
+def test_teams_gets_two_line_feeds_between_lines() -> None:
+    assert render_text(TEAMS, replace(MESSAGE, headlines=(), text="One\nTwo\n")).endswith("One\n\nTwo")
+
+
+@pytest.mark.parametrize(("count", "flags"), [(1, None), (2, 4), (60, 4)])
+def test_discord_shows_a_preview_only_for_a_single_headline(count: int, flags: int | None) -> None:
+    payloads = chat_payloads(DISCORD, replace(MESSAGE, headlines=(FERRY,) * count))
+    assert {payload.get("flags") for payload in payloads} == {flags}
 
 
 def test_discord_mentions_are_disabled() -> None:

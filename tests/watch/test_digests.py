@@ -10,6 +10,7 @@ from aggregator.digest import StoredDigest, gather
 from aggregator.errors import BadInput, BadSetting
 from aggregator.text.days import Clock
 from aggregator.watch import Watch, add_watch, get_watch
+from aggregator.watch.digest_log import DigestLog, State
 from aggregator.watch.digests import DigestService, digest_message
 from aggregator.watch.state import CLAIM_TIMEOUT
 from tests.support.durations import DAY, HOUR, MINUTE
@@ -34,11 +35,11 @@ def test_a_digest_is_mailed_as_text_and_html(subscriber: Subscriber, mailbox: Ma
     text, page = (part.get_content().replace("\r\n", "\n") for part in mail.iter_parts())
     assert text.startswith("CELEBRITY NEWS\nFriday, 20 November 2026 (UTC)\n\n2 events, 1 minute to read\n")
     assert "\n\nquaystreet\nhttps://www.quaystreet.example/celebrity/bakery\n" in text
-    assert xpath(page, "//article/h2/a/@href") == [
+    assert xpath(page, "//div[contains(@class, 'as-article')]/h2/a/@href") == [
         "https://www.quaystreet.example/celebrity/bakery", "https://www.port.example/celebrity/news"
     ]  # fmt: skip
     assert all(link.startswith(("https://", "http://")) for link in xpath(page, "//a/@href"))
-    assert all(tag.get("style") for tag in xpath(page, "//h1 | //h2 | //a | //article"))
+    assert all(tag.get("style") for tag in xpath(page, "//h1 | //h2 | //a | //div[contains(@class, 'as-article')]"))
     assert xpath(page, "//img | //script | //link") == []
     assert "Her neighbours queued" not in text + page  # never the whole text
 
@@ -50,8 +51,22 @@ def test_a_day_is_sent_to_each_recipient_once_unless_again_is_set(subscriber: Su
     assert [*service.send(TODAY, None, [ADA])] == []
     assert len([*service.send(TODAY, None, [ADA, parse_channel("mail:bob@example.org")])]) == 1
     assert len([*service.send(TODAY, None, [ADA], again=True)]) == 1
-    first, _, again = mailbox.raw
-    assert first == again  # the same digest is the same bytes, its Message-ID too
+    first, _, again = mailbox.mails
+    assert first["Subject"] == again["Subject"]
+    assert first["Message-ID"] != again["Message-ID"]
+
+
+def test_each_deliberate_repeat_gets_a_new_id_and_its_retry_keeps_it(subscriber: Subscriber) -> None:
+    log = DigestLog(subscriber.index, "digest", ADA.text)
+
+    def send(outcome: State, *, resend: bool) -> str | None:
+        message_id = log.record_start(TODAY, "1f", NEXT_MORNING, resend=resend, ignore_backoff=True)
+        log.record_end(TODAY, outcome, NEXT_MORNING)
+        return message_id
+
+    ids = [send("delivered", resend=False), send("delivered", resend=True), send("failed", resend=True)]
+    assert len(set(ids)) == 3
+    assert send("delivered", resend=False) == ids[-1]
 
 
 def test_a_late_story_never_changes_a_digest_that_was_sent(subscriber: Subscriber, mailbox: Mailbox) -> None:
@@ -229,7 +244,7 @@ def test_the_picture_of_the_first_event_is_embedded_in_the_mail(subscriber: Subs
     (mail,) = mailbox.mails
     _, related = mail.iter_parts()
     page, picture = related.iter_parts()
-    assert xpath(page.get_content(), "//article//img/@src") == ["cid:picture@digest"]
+    assert xpath(page.get_content(), "//div[contains(@class, 'as-article')]//img/@src") == ["cid:picture@digest"]
     assert picture["Content-ID"] == "<picture@digest>"
     assert picture.get_content_type() == "image/png"
     assert picture.get_content() == PNG
@@ -285,4 +300,6 @@ def test_a_subclass_can_change_how_a_digest_is_composed(subscriber: Subscriber, 
     [*OnlyTopEvent(usual.index, usual.config, usual.now, usual.gazetteer).send(TODAY, None, [ADA])]
     (mail,) = mailbox.mails
     _, page = (part.get_content() for part in mail.iter_parts())
-    assert xpath(page, "//article/h2/a/@href") == ["https://www.quaystreet.example/celebrity/bakery"]
+    assert xpath(page, "//div[contains(@class, 'as-article')]/h2/a/@href") == [
+        "https://www.quaystreet.example/celebrity/bakery"
+    ]

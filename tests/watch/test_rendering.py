@@ -48,7 +48,7 @@ def test_the_subject_summarises_the_alerts_on_one_line(alerts: tuple[Alert, ...]
 
 def test_a_mail_has_our_name_and_each_heading_has_a_line_height_of_its_own() -> None:
     page = render_bulletin(BULLETIN, brand="Harbour news").html
-    assert xpath(page, "string(//header/p)") == "Harbour news"
+    assert xpath(page, "string(//div[contains(@class, 'as-header')]/p)") == "Harbour news"
     assert ["line-height" in style for style in xpath(page, "(//h1 | //h2)/@style")] == [True] * 3
 
 
@@ -109,7 +109,7 @@ def test_right_to_left_text_gets_a_dir_attribute() -> None:
 def test_a_message_includes_the_query_of_its_watch() -> None:
     message = render_bulletin(BULLETIN, query='"red carpet" <b>')
     assert 'It looks for "red carpet" <b>.\n' in message.text
-    assert '"red carpet" <b>' in xpath(message.html, "string(//footer)")
+    assert '"red carpet" <b>' in xpath(message.html, "string(//div[contains(@class, 'as-footer')])")
 
 
 def test_the_title_of_a_watch_replaces_its_name_in_every_format() -> None:

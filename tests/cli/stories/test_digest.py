@@ -137,6 +137,7 @@ def test_a_digest_is_sent_only_once_without_the_again_option(run: CliRunner, pop
     first, second = (
         json.loads(line) for line in (populated_dir / "sent" / "digest.jsonl").read_text("utf-8").splitlines()
     )
+    assert first.pop("id") != second.pop("id")
     assert first == second
     assert first["digest"] == json.loads(run("digest", *DAY, "--format", "json", "--out", "-").stdout)
     assert (populated_dir / "digests" / "written").exists()
