@@ -24,11 +24,13 @@ MAX_COLUMNS = 200  # nothing is guessed in a file with more unknown ones
 SAMPLE_SIZE = 30  # a column of dates is judged by this many values, because dateparser is slow
 MIN_SHARE = 0.5  # of a column's values must be dates, or addresses
 FIRST_WEB_YEAR = 1995  # a column of earlier dates is more likely one of births
+LAST_EPOCH_YEAR = 1970  # programs write the start of their calendar for a missing date
 MAX_ZONE_ERROR = timedelta(days=1)  # a local time that is read as UTC may be in the future
 MIN_PART_CHARS = 5  # a shorter entry of a word list counts only as a whole word of a name
 
 _DATA = Path(__file__).parent / "data"
 _OTHER_DATES = read_list(_DATA / "other_dates.txt")
+_STORY_DATES = read_list(_DATA / "story_dates.txt")
 _OTHER_ADDRESSES = read_list(_DATA / "other_addresses.txt")
 _WORD_BREAK = re.compile(r"[\W\d_]+|(?<=[a-z])(?=[A-Z])|(?i:date)")  # as in "air_day", "airDay" and "airdate"
 _BARE_NUMBER = re.compile(r"[+-]?[\d\s,]+(?:\.\d+)?")
@@ -51,7 +53,8 @@ def find_date_columns(records: Iterable[Mapping[str, Any]], now: datetime) -> li
                 samples[column].append(text)
         if len(samples) > MAX_COLUMNS:
             return []
-    return [column for column, texts in samples.items() if _are_story_dates(texts, now)]
+    columns = [column for column in samples if not _names_another_date(column)]
+    return [column for column in columns if _are_story_dates(samples[column], now)]
 
 
 def find_address_column(records: Iterable[Mapping[str, Any]]) -> str:
@@ -95,7 +98,15 @@ def parse_past_date(text: str, now: datetime, is_day_first: bool | None) -> date
         return None
     if date is None or not date.has_day or date.when > now + MAX_ZONE_ERROR:
         return None
-    return date.when
+    return date.when if date.when.year > LAST_EPOCH_YEAR else None
+
+
+def _names_another_date(column: str) -> bool:
+    """Return whether a name such as "graduation_date" says what it is the date of, and that is not the story."""
+    words = [word.lower() for word in _WORD_BREAK.split(column) if len(word) > 1]
+    if "date" not in column.lower() or not words:
+        return False
+    return not any(word.startswith(_STORY_DATES) for word in words)
 
 
 def _are_story_dates(texts: Sequence[str], now: datetime) -> bool:

@@ -68,6 +68,7 @@ def read_notes(path: Path) -> list[str]:
     [
         ("seendate", ["20251105T101500Z", "20251125T101500Z"]),
         ("Posted on", ["Nov 5, 2025", "25 November 2025"]),
+        ("Date of publication", DAYS),
         ("Datum", ["05/11/2025", "25/11/2025"]),
     ],
 )
@@ -81,6 +82,7 @@ def test_a_column_of_dates_is_recognised_and_named(write: Writer, name: str, dat
     "columns",
     [
         *({name: DAYS} for name in ("dateofbirth", "DOB", "Release date", "lastModified", "updated_at", "airdate")),
+        {"graduation_date": DAYS},
         {"number": ["20251105", "1762336800"]},
         {"views": ["45966", "45986.5"]},
         {"season": ["May 2019", "2019-2020"]},
@@ -96,6 +98,10 @@ def test_a_column_of_dates_is_recognised_and_named(write: Writer, name: str, dat
 )
 def test_doubtful_dates_are_not_taken(write: Writer, columns: Columns) -> None:
     assert read_days(write(url=URLS, **columns)) == [None, None]
+
+
+def test_a_placeholder_in_a_guessed_column_is_no_date(write: Writer) -> None:
+    assert read_days(write(url=URLS, seen=[DAYS[0], "1900-01-01"])) == [DAYS[0], None]
 
 
 def test_a_column_for_another_date_is_no_rival(write: Writer) -> None:
