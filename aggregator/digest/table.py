@@ -6,14 +6,23 @@ from datetime import UTC
 from io import StringIO
 
 from aggregator.digest.changes import StoryChange
-from aggregator.digest.edition import BriefEvent, DigestEntry, DigestEvent, Edition, ItemUpdate, StoryLink, updates_of
+from aggregator.digest.edition import (
+    BriefEvent,
+    DigestEntry,
+    DigestEvent,
+    Edition,
+    Section,
+    StoryLink,
+    later_of,
+    updates_of,
+)
 from aggregator.digest.quotes import CreditedQuote
 from aggregator.text.printable import sanitize
 from aggregator.text.spreadsheet import escape_formula
 
 COLUMNS = (
     "day", "part", "title", "url", "outlet", "published", "people", "summary", "summary_outlet", "summary_url",
-    "quote", "quote_url", "updates", "editor_note", "digest_note", "story", "event",
+    "quote", "quote_url", "updates", "later", "editor_note", "digest_note", "story", "event",
 )  # fmt: skip
 
 Row = dict[str, str]  # by column; a missing cell is empty
@@ -41,7 +50,7 @@ def _list_rows(edition: Edition) -> Iterator[Row]:
     yield from _brief_rows("watched", edition.watched)
     for section in edition.extra_sections:
         for entry in section.entries:
-            row = _story_row("sections", entry, updates_of(section, entry.id))
+            row = _story_row("sections", entry, section)
             yield row | {"published": _format_published(entry), "people": section.name, "event": entry.event}
     for change in edition.changes:
         notice = f"{change.what}: {change.note}" if change.note else change.what
@@ -50,7 +59,7 @@ def _list_rows(edition: Edition) -> Iterator[Row]:
 
 def _event_row(event: DigestEvent) -> Row:
     lead = event.lead
-    row = _story_row("events", lead, updates_of(event, lead.id))
+    row = _story_row("events", lead, event)
     row |= _quote_cells(event.shown_quote, lead.title)
     if summary := event.teaser():
         source = event.summary or lead
@@ -62,7 +71,7 @@ def _event_row(event: DigestEvent) -> Row:
 
 def _brief_rows(part: str, briefs: Iterable[BriefEvent]) -> Iterator[Row]:
     for brief in briefs:
-        row = _story_row(part, brief, updates_of(brief, brief.id))
+        row = _story_row(part, brief, brief)
         row |= _quote_cells(brief.quote, brief.title)
         yield row | {"editor_note": brief.editor_note, "event": brief.event}
         yield from _related_rows(brief)
@@ -70,13 +79,17 @@ def _brief_rows(part: str, briefs: Iterable[BriefEvent]) -> Iterator[Row]:
 
 def _related_rows(event: DigestEvent | BriefEvent) -> Iterator[Row]:
     for link in event.related:
-        yield _story_row("related", link, updates_of(event, link.id))
+        yield _story_row("related", link, event)
 
 
 def _story_row(
-    part: str, story: DigestEntry | BriefEvent | StoryLink | StoryChange, updates: Iterable[ItemUpdate] = ()
+    part: str,
+    story: DigestEntry | BriefEvent | StoryLink | StoryChange,
+    item: DigestEvent | BriefEvent | Section | None = None,
 ) -> Row:
-    """Return the cells that every row has."""
+    """Return the cells that every row has. item: the part of the digest that shows the story."""
+    updates = updates_of(item, story.id) if item else []
+    later = later_of(item, story.id) if item else None
     update_texts = [f"{update.text_below(story.title)} <{update.url}>" for update in updates]
     return {
         "part": part,
@@ -84,6 +97,7 @@ def _story_row(
         "url": story.url,
         "outlet": story.outlet,
         "updates": "; ".join(update_texts),
+        "later": f"{later.text} <{later.url}>" if later else "",
         "story": story.id,
     }
 

@@ -69,7 +69,7 @@ def test_it_is_shown_wherever_the_headline_is(index, edition, place):
     else:
         edition = replace(edition, events=(), **{place: (brief,)})
     edition = update(index, edition, LATER)
-    for form in ("html", "markdown", "text"):
+    for form in ("html", "markdown", "text", "csv"):
         assert render(edition, form).count("Later headline") == 1
 
 
