@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 import time_machine
@@ -19,7 +20,7 @@ from aggregator.pipeline.item import Item
 from aggregator.revisions.marks import story_marks
 from settings import READ_STAGES
 from tests.support.exchange import STORY_HTML
-from tests.support.mock_site import MockSite
+from tests.support.mock_site import MockResponse, MockSite
 from tests.support.project import Project
 from tests.support.stories import make_story
 
@@ -230,6 +231,25 @@ def test_replaying_an_older_page_does_not_undo_an_edit_whose_page_is_gone(scenar
     assert list_texts(scenario.replay(scenario.pages[:1])) == [SOLD, BOUGHT]
 
 
+def test_a_story_that_is_taken_to_be_new_is_not_looked_up_and_keeps_its_turn(tmp_path: Path) -> None:
+    index = Mock(**{"get.return_value": [None]})
+    checker = EditChecker(index, FakeReader(str), tmp_path)
+    order = []
+
+    async def check(id: str, assume_new: bool) -> None:
+        item = replace(Item.of(Page(URL, b"", "tattle", START)), story=make_story(id))
+        await checker.check(item, assume_new=assume_new)
+        order.append(id)
+
+    async def check_all() -> None:
+        await asyncio.gather(check("known", False), check("new", True))
+        await check("alone", True)
+
+    asyncio.run(check_all())
+    assert order == ["known", "new", "alone"]
+    index.get.assert_called_once_with(["known"])
+
+
 STAGE = """
 from dataclasses import replace
 
@@ -242,13 +262,18 @@ class Shout(ReadStage):
 """
 
 
-def test_a_crawl_with_a_new_stage_records_no_edit(project: Project, site: MockSite) -> None:
+@pytest.mark.parametrize("is_in_page_log", [True, False])
+def test_a_crawl_with_a_new_stage_records_no_edit(project: Project, site: MockSite, is_in_page_log: bool) -> None:
     url = site.url("/story/island")
     site.put("/story/island", STORY_HTML, has_validators=False)
     project.add_site("daily", feeds=(site.add_feed("/feed", "/story/island"),))
     project.crawl()
     (project.folder / "shout.py").write_text(STAGE)
-    project.make_due(url)
+    if is_in_page_log:
+        project.make_due(url)
+    else:
+        site.responses["/story/short-link"] = MockResponse(b"", 301, {"Location": url})
+        project.add_site("daily", feeds=(site.add_feed("/other-feed", "/story/short-link"),))
     counts = project.crawl(READ_STAGES=",".join((*READ_STAGES, "shout.Shout"))).stats["daily"]
     stored = project.stories()[url]
     assert stored.title.startswith("BREAKING: ")
