@@ -12,6 +12,7 @@ from aggregator.cli.terminal.output import print_lines, print_message, spinner
 from aggregator.config import Config
 from aggregator.index import maintenance
 from aggregator.pipeline.imports import import_files as import_stories
+from aggregator.pipeline.workers.pool import worker_template
 from aggregator.text.printable import sanitize
 
 app = typer.Typer(name="index", no_args_is_help=True)
@@ -66,11 +67,15 @@ def add(
 
         aggregator index add archive-of-2025.xlsx --site harbourpost
     """
-    config = Config.load()
+    with worker_template():
+        _add_stories(Config.load(), files, site)
+
+
+def _add_stories(config: Config, files: list[Path], site: str) -> None:
     total = 0
     has_errors = False
     with open_project_index(config) as index, spinner("importing") as progress:
-        for step in import_stories(index, config, files, site):
+        for step in import_stories(index, config, files, site, use_workers=True):
             total += step.stories
             progress(f"{pluralize(total, 'story', 'stories', separator=',')} added")
             has_errors |= bool(step.error)

@@ -4,7 +4,7 @@ import asyncio
 import multiprocessing
 import os
 import signal
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import CancelledError, Future
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -86,6 +86,13 @@ class ReaderPool:
     def retag(self, story: Story) -> "Future[Story]":
         """Return a future for a stored story with its text analysed again."""
         return self._submit(_retag, story)
+
+    def analyse_many(self, stories: Sequence[Story]) -> "Future[list[Story | None]]":
+        """Return a future for imported stories with their texts analysed, and None for each that a stage refused.
+
+        There is no time limit. The future fails with the errors of `ProcessPool.submit`.
+        """
+        return self._pool.submit(_analyse_many, stories)
 
     async def read(self, page: Page) -> Story:
         """Return the story of a page. Raises Drop, UnreadablePage or BadSetting."""
@@ -212,3 +219,13 @@ def _retag(story: Story) -> Story:
 
 def _analyse(story: Story) -> Story:
     return _get_pipeline().analyse(story)
+
+
+def _analyse_many(stories: Sequence[Story]) -> list[Story | None]:
+    results: list[Story | None] = []
+    for story in stories:
+        try:
+            results.append(_analyse(story))
+        except AggregatorError:
+            results.append(None)
+    return results
