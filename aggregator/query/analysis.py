@@ -113,6 +113,11 @@ def tokens(text: str) -> list[str]:
     return _compiled(_TOKEN).findall(_without_numerals(text))
 
 
+def match_tokens(text: str) -> Iterator[re.Match[str]]:
+    """Yield the `tokens` of a text one by one, with their offsets."""
+    return _compiled(_TOKEN).finditer(_without_numerals(text))
+
+
 def select_tokens(text: str, is_wanted: Callable[[str], bool]) -> Iterator[TextTerm]:
     """Yield some of the `tokens` of a text, with their places."""
     return _tokenize(text, lambda token: token if is_wanted(token) else "")

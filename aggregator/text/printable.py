@@ -17,8 +17,9 @@ _OTHER_PUNCTUATION = re.compile(r"[^\x00-\x7f\w]")
 
 def sanitize(text: str) -> str:
     """The text on one line, without control characters and terminal escape sequences."""
-    text = _ESCAPE_SEQUENCE.sub("", text)
-    return " ".join(_CONTROL.sub(" ", text).split())
+    if not text.isprintable():
+        text = _CONTROL.sub(" ", _ESCAPE_SEQUENCE.sub("", text))
+    return " ".join(text.split())
 
 
 def blank_typographic_marks(text: str) -> str:
