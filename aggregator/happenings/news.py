@@ -48,6 +48,7 @@ def happening_mentions(story: Story) -> tuple[HappeningMention, ...]:
     return tuple(replace(mention, is_passing=True) if is_look_back(story.title) else mention for mention in mentions)
 
 
+@lru_cache(maxsize=4096)
 def is_look_back(title: str) -> bool:
     """Whether a headline says that it retells the past, as with "On this day in 2009"."""
     return section_pattern("grammar.txt", "look back").search(title.lower()) is not None

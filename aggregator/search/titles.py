@@ -33,7 +33,7 @@ def find_phrase(index: Index, text: str) -> PrintedPhrase | None:
     if not 0 < len(words(text)) <= MAX_PHRASE_WORDS:
         return None
     phrase = Phrase(text, field="title", is_exact=True)
-    hits = index.search(Search(phrase, "newest", COMPARED_HEADLINES)).hits
+    hits = index.search(Search(phrase, "newest", COMPARED_HEADLINES, headlines_only=True)).hits
     # A title narrows the search. Headlines with only the other form, such as "Saint" for "St", must not cause that.
     as_typed = list_words_with_other_form(term.text for term in words(text))
     hits = tuple(hit for hit in hits if as_typed.issubset(term.text for term in words(hit.story.title)))

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from math import inf
 from threading import Lock
-from typing import ClassVar
+from typing import Any, ClassVar
 
 from aggregator.index.elastic.server import ElasticServer
 
@@ -102,3 +102,8 @@ class PointInTimePool:
                 del self._in_use[pit_id]
         for pit_id in surplus:
             self._server.close_point_in_time(pit_id)
+
+
+def in_point_in_time(body: dict[str, Any], pit_id: str) -> dict[str, Any]:
+    """Return the body of a search that runs in a point in time, and keeps that open."""
+    return body | {"pit": {"id": pit_id, "keep_alive": f"{KEEP_ALIVE_S}s"}}

@@ -198,7 +198,7 @@ def test_paging_continues_after_the_point_in_time_has_expired(index: ElasticInde
 def test_the_point_in_time_is_closed_after_the_last_page_or_the_end_of_a_scan(
     new_index: ElasticIndex, new_address: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("aggregator.index.elastic.search.PAGE_SIZE", 2)
+    monkeypatch.setattr("aggregator.index.elastic.scans.PAGE_SIZE", 2)
     new_index.put([make_story(f"s{n}", "Zora", at=n) for n in range(3)])
     new_index.refresh()
     stats = f"{new_address}/_stats/search"

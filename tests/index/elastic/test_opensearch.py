@@ -95,7 +95,7 @@ def test_a_busy_opensearch_is_retried_and_then_reported(address: str) -> None:
 def test_abandoned_searches_do_not_use_up_the_points_in_time(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aggregator.index.elastic.server.OPENSEARCH_POINTS_IN_TIME", 2)
     monkeypatch.setattr("aggregator.index.elastic.point_in_time.SHARING_WINDOW_S", 0)
-    monkeypatch.setattr("aggregator.index.elastic.search.PAGE_SIZE", 1)
+    monkeypatch.setattr("aggregator.index.elastic.scans.PAGE_SIZE", 1)
 
     def count_open() -> int:
         return int(request_json(f"{address}/_stats/search")["_all"]["total"]["search"]["point_in_time_current"])
