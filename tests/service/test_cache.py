@@ -6,7 +6,7 @@ from threading import Event, Semaphore
 
 import pytest
 
-from aggregator.service.cache import MAX_ENTRIES, ResultCache
+from aggregator.service.cache import MAX_BYTES, MAX_ENTRIES, ResultCache
 from tests.support.waiting import WAIT_LIMIT_S
 
 
@@ -112,3 +112,10 @@ def test_a_value_that_is_being_computed_does_not_outlive_clearing() -> None:
     with computing(cache, "q"):
         cache.clear()
     assert cache.get_or_set("q", 10, lambda: "second", allow_stale=True) == "second"
+
+
+def test_large_values_evict_each_other() -> None:
+    cache = ResultCache(lambda: 0.0)
+    for key in "ab":
+        cache.get_or_set(key, 10, lambda: ["x" * (MAX_BYTES // 2)])
+    assert cache.get_or_set("a", 10, list) == []

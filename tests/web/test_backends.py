@@ -46,6 +46,7 @@ def normalise(text: str) -> str:
 def test_both_backends_give_the_same_responses(sample_index: Index, elasticsearch: str) -> None:
     with temporary_server_index(elasticsearch, f"web-{uuid4().hex[:8]}") as url:
         index = open_index(url)
+        index.cache_stories()
         add_stories(index, make_sample_stories())
         embedded, remote = (make_client(make_app(backend)) for backend in (sample_index, index))
         for path in PATHS:

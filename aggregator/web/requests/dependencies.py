@@ -1,6 +1,7 @@
 """FastAPI dependencies that endpoints share: the app context, ids in the path, and API keys."""
 
 import logging
+from collections.abc import AsyncIterator
 from typing import Annotated
 
 from fastapi import Depends, HTTPException, Path, Request, Security
@@ -9,6 +10,7 @@ from starlette.concurrency import run_in_threadpool
 
 from aggregator.service.context import AppContext
 from aggregator.watch.digests import DigestService
+from aggregator.web.preparing import PagePreparer
 from aggregator.web.reloading import ContextReloader
 from aggregator.web.requests import api_keys
 from aggregator.web.requests.api_keys import ApiKey, Scope
@@ -34,12 +36,19 @@ async def _get_reloader(request: Request) -> ContextReloader:
 CurrentReloader = Annotated[ContextReloader, Depends(_get_reloader)]
 
 
-async def _get_context(reloader: CurrentReloader) -> AppContext:
-    context = await run_in_threadpool(reloader.refresh)
-    context.cache.begin_request()  # in the request's own task, from which the endpoint's thread inherits it
-    return context
+async def _get_preparer(request: Request) -> PagePreparer:
+    preparer: PagePreparer = request.app.state.preparer
+    return preparer
 
 
+async def _get_context(request: Request, reloader: CurrentReloader) -> AsyncIterator[AppContext]:
+    with request.app.state.preparer.giving_way():
+        context = await run_in_threadpool(reloader.refresh)
+        context.cache.begin_request()  # in the request's own task, from which the endpoint's thread inherits it
+        yield context
+
+
+CurrentPreparer = Annotated[PagePreparer | None, Depends(_get_preparer)]  # Python callers need not pass one
 CurrentContext = Annotated[AppContext, Depends(_get_context)]
 Slug = Annotated[
     str, Path(max_length=100, pattern=r"^[\w.'-]+$", description="The id of a celebrity.", examples=["kim-kardashian"])

@@ -16,12 +16,13 @@ from aggregator.text.languages import english_name
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
 from aggregator.web.views.changes import TextChange, text_changes
-from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_stories, cluster_summary
+from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_stories, cluster_summary, hash_stories
 from aggregator.web.views.lookup import ResourceNotFound
 from aggregator.web.views.quotations import QuotedEvidence, quote_citation
 from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import serialize_hit
 
+COVERAGE_TTL_S = 3600
 MAX_TIMELINE_STORIES = 60  # the earliest; this makes a page of about 100 KB
 MAX_EVIDENCE_GROUPS = 30  # the earliest; later denials are always included
 MAX_REPEATS = 10  # per group
@@ -149,9 +150,7 @@ def _build_detail(context: AppContext, id: str) -> ClusterDetail | None:
     if cluster is None or not all_stories:
         return None
     stories = all_stories[:MAX_TIMELINE_STORIES]
-    # An outlet that is not in the table of outlets is named after its site.
-    with_names = [replace(story, site=context.site_name(story.site)) for story in stories]
-    coverage = _clean_coverage(analyse_coverage(id, with_names, context.outlets, context.now().zone))
+    coverage = _load_coverage(context, id, stories)
     summaries = {story.id: serialize_hit(Hit(story, 0.0)) for story in stories}
     return ClusterDetail(
         cluster=cluster,
@@ -161,6 +160,19 @@ def _build_detail(context: AppContext, id: str) -> ClusterDetail | None:
         words=_quote_turns(context, cluster),
         statuses={story.id: story.claim.status for story in summaries.values() if story.claim and story.claim.status},
         evidence=_group_evidence(context, all_stories),
+    )
+
+
+def _load_coverage(context: AppContext, id: str, stories: Iterable[Story]) -> Coverage:
+    """Compare the texts of an event's stories. That is slow, so it is only repeated if one of them has changed."""
+    # An outlet that is not in the table of outlets is named after its site.
+    with_names = [replace(story, site=context.site_name(story.site)) for story in stories]
+
+    def analyse() -> Coverage:
+        return _clean_coverage(analyse_coverage(id, with_names, context.outlets, context.now().zone))
+
+    return context.cache.get_or_set(
+        ("coverage", id, hash_stories(with_names)), COVERAGE_TTL_S, analyse, allow_stale=True
     )
 
 

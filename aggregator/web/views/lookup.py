@@ -2,14 +2,13 @@
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import replace
 from typing import Protocol, cast
 
 from aggregator.errors import AggregatorError
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.index import Hit, IndexResponse, Search
 from aggregator.index.base import FacetField
-from aggregator.query.nodes import Exact, Node, all_of
+from aggregator.query.nodes import Exact, Node
 from aggregator.search import SearchRequest, SearchResult
 from aggregator.service.context import AppContext
 from aggregator.text.languages import native_name
@@ -71,12 +70,9 @@ def facet_counts(context: AppContext, result: IndexResponse) -> dict[str, tuple[
 
 def claim_counts(context: AppContext, result: SearchResult) -> tuple[FacetCount, ...]:
     """The number of matching stories for each value of the `claim` filter that has any."""
-    counts = []
-    for value, name in CLAIM_FILTER_NAMES.items():
-        query = all_of(result.search.query, Exact("is", value))
-        if total := context.index.search(replace(result.search, query=query, limit=0, after=None, facets=())).total:
-            counts.append(FacetCount(value, name, total))
-    return tuple(counts)
+    totals = context.index.count_each(result.search, [Exact("is", value) for value in CLAIM_FILTER_NAMES])
+    counts = zip(CLAIM_FILTER_NAMES.items(), totals, strict=True)
+    return tuple(FacetCount(value, name, total) for (value, name), total in counts if total)
 
 
 def display_value(context: AppContext, field: str, value: str) -> str:

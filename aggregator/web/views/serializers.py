@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import replace
+from sys import getsizeof
 from textwrap import shorten
 from types import MappingProxyType
 
@@ -15,6 +16,7 @@ from aggregator.model import Notice, Story
 from aggregator.revisions.marks import story_marks
 from aggregator.search import SearchResult
 from aggregator.search.explanations import Reasons
+from aggregator.store.sized_cache import SizedCache
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
 from aggregator.web.views.changes import text_changes
@@ -35,6 +37,7 @@ from aggregator.web.views.schemas import (
 MAX_NAMESAKES = 10  # people listed for one recognised name
 MAX_NOTICE_CHARS = 300
 _DATELINE_TAIL = re.compile(r"^… [^.)]{0,40}\)\s*[—–-]{1,2}\s+")  # "… Wire) — ", if a passage starts in a dateline
+_openings = SizedCache[str](max_bytes=2_000_000)
 
 
 def serialize_hit(hit: Hit, events: Mapping[str, ClusterBucket] = MappingProxyType({})) -> StorySummary:
@@ -170,8 +173,17 @@ def _excerpts(hit: Hit) -> tuple[HighlightedText, ...]:
     if has_matches and sum(map(len, shown)) <= max_chars:
         passages = (_DATELINE_TAIL.sub("", strip_dateline(passage), count=1) for passage in shown)
         return tuple(map(_parse_highlights, passages))
-    opening = sanitize(excerpt(story.body or story.extra_text))
+    opening = _find_opening(story.body or story.extra_text)
     return (HighlightedText(opening),) if opening else ()
+
+
+def _find_opening(text: str) -> str:
+    """Return the first sentences of a text. They are cached, because many lists show the same stories."""
+    opening = _openings.get(text)
+    if opening is None:
+        opening = sanitize(excerpt(text))
+        _openings.put(text, opening, getsizeof(text) + getsizeof(opening))
+    return opening
 
 
 def _parse_highlights(text: str) -> HighlightedText:
