@@ -1,7 +1,7 @@
 """Runs the tests that open no socket and start no process: `pytest -p tests.quick`.
 
-A test that tries to open a socket or start a process is skipped at that moment, so no test needs a marker. Tests that
-are marked as needing Elasticsearch are deselected.
+A test that tries to open a socket or start a process is left out at that moment, unless it has the marker `main_job`.
+Tests that are marked as needing Elasticsearch are deselected.
 """
 
 import asyncio
@@ -16,8 +16,8 @@ from hypothesis import settings
 
 from tests.support.fuzzing import PROFILE
 
-EXAMPLES = 10  # per property test; `make test` tries 100
-SKIP_REASON = "opens a socket or starts a process; `make test` runs it"
+EXAMPLES = 10  # per property test; `make test-all` tries 100
+SKIP_REASON = "opens a socket or starts a process; `make test-all` runs it"
 BLOCKED = {  # audit events, see https://docs.python.org/3/library/audit_events.html
     *("socket.getaddrinfo", "socket.gethostbyname", "subprocess.Popen", "os.exec", "os.fork", "os.forkpty"),
     *("os.posix_spawn", "os.system"),
@@ -39,15 +39,16 @@ class Guard:
 
     def audit(self, event: str, args: tuple[Any, ...]) -> None:
         """Called by Python before each of its audited events."""
-        if (
-            event in WATCHED and self.is_active and (event in BLOCKED or args[1] in NETWORKS)
-        ):  # WATCHED is the fast path
+        if not self.is_active or event not in WATCHED:
+            return
+        if event in BLOCKED or args[1] in NETWORKS:
             self.skip_test()
 
     @pytest.hookimpl(wrapper=True)
-    def pytest_runtest_protocol(self) -> Generator[None, object, object]:
+    def pytest_runtest_protocol(self, item: pytest.Item) -> Generator[None, object, object]:
         """Guard the test with its fixtures, but not what pytest-xdist does between tests."""
-        self.is_active, self.was_triggered = True, False
+        self.is_active = item.get_closest_marker("main_job") is None
+        self.was_triggered = False
         try:
             return (yield)
         finally:
@@ -78,6 +79,25 @@ def is_caused_by_guard(error: BaseException | None) -> bool:
     while error and SKIP_REASON not in str(error):
         error = error.__context__
     return error is not None
+
+
+def pytest_report_teststatus(report: pytest.TestReport) -> tuple[str, str, str] | None:
+    """Count what the guard has stopped apart from tests that skip themselves."""
+    if report.skipped and SKIP_REASON in str(report.longrepr):
+        return "left out", "-", "LEFT OUT"
+    return None
+
+
+def pytest_unconfigure(config: pytest.Config) -> None:
+    """End the output by saying what was not tested."""
+    reporter = config.pluginmanager.get_plugin("terminalreporter")
+    if reporter is None:
+        return
+    reporter.write_line("Left out: the tests on Elasticsearch, OpenSearch, Redis and Chromium, and all others that open")
+    reporter.write_line("a socket or start a process, except for those of the main job (tests/test_main_job.py).")
+    if "not slow" in config.option.markexpr:
+        reporter.write_line("The tests that are marked as slow were left out too.")
+    reporter.write_line("`make test-all` runs everything. CONTRIBUTING.md says what that installs.")
 
 
 def pytest_configure(config: pytest.Config) -> None:

@@ -34,7 +34,7 @@ jobs:
           distribution: temurin
           java-version: "21"
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part == 'installed' # that part also runs the quick tests on the newest Python, in Sydney's zone
+        if: matrix.part == 'installed' # that part also runs `make test` on the newest Python, in Sydney's zone
         with:
           init-shell: none
       - run: .ci/run ${{ matrix.part }}

@@ -35,6 +35,7 @@ MAX_EFFORT = 60  # the slowest case measured 12
         "e\u0301",
     ],
 )
+@pytest.mark.slow
 def test_repetitive_text_takes_bounded_time(attributor: Attributor, text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reading, "MAX_TEXT", MAX_TEXT)
     monkeypatch.setattr(sighting, "MAX_SIGHTINGS", MAX_SIGHTINGS)

@@ -34,6 +34,7 @@ def test_every_command_is_listed_once_under_its_task(run: CliRunner) -> None:
     assert [name for names in panels.values() for name in names] == list(COMMANDS)
 
 
+@pytest.mark.slow
 def test_no_help_shows_a_type_for_a_switch_or_truncates_an_option(run: CliRunner) -> None:
     for path in ("aggregator", *reference.commands()):
         output = run(*path.split()[1:], "--help").stdout

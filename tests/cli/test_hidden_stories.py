@@ -139,6 +139,7 @@ def showing_story(outputs: dict[str, object]) -> set[str]:
     return {name for name, output in outputs.items() if SECRET in str(output)}
 
 
+@pytest.mark.slow
 def test_a_hidden_story_is_shown_nowhere(run: CliRunner, index: Index) -> None:
     def read_outputs() -> dict[str, object]:
         readers = (read_commands(run), read_pages_and_feeds(index), read_python_and_mcp(), read_mails_and_files(index))

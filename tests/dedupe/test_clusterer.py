@@ -87,6 +87,7 @@ def make_crashing_save(call_number: int, *, is_written: bool) -> Callable[..., N
 
 @pytest.mark.parametrize("is_written", [False, True])
 @pytest.mark.parametrize("call_number", range(3))
+@pytest.mark.slow
 def test_clusters_are_the_same_after_a_crash_at_any_point(
     tmp_path: Path,
     stories_by_site: list[list[Story]],

@@ -62,6 +62,7 @@ def read_groups(index, stories):
 
 
 @pytest.mark.parametrize("seed", range(3))
+@pytest.mark.slow
 def test_restarts_other_machines_and_a_lost_file_give_the_same_events(index, tmp_path, monkeypatch, seed):
     stories = list(make_news(seed))
     monkeypatch.setattr(clusterer, "CHUNK_SIZE", 1)

@@ -84,7 +84,7 @@ def _fetch(distribution: Distribution) -> str:
 
 
 def _fetch_all(_: Distribution) -> str:
-    """Download the servers that `make test` needs."""
+    """Download the servers that `make test-all` needs."""
     get_cache_dir().mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix="fetching-", dir=get_cache_dir()) as repository:
         return "\n".join(str(fetch(server, Path(repository))) for server in (ELASTICSEARCH, OPENSEARCH))

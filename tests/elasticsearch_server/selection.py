@@ -1,4 +1,4 @@
-"""Which tests run on OpenSearch: `pytest --opensearch=none|contract|all`. `make test` runs the contract."""
+"""Which tests run on OpenSearch: `pytest --opensearch=none|contract|all`. `make test-all` runs the contract."""
 
 import pytest
 

@@ -136,6 +136,7 @@ def test_a_split_mentioned_in_passing_is_old_unless_ongoing_or_reported_elsewher
     assert not find_old_splits([make_labelled_story("Odalys goes shopping amid divorce")])
 
 
+@pytest.mark.slow
 def test_random_headlines_give_consistent_results(rng) -> None:
     words = [
         *",:-!'İ",

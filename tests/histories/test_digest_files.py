@@ -87,6 +87,7 @@ def test_the_takedown_of_another_story_leaves_an_edited_file_alone(service):
 
 @pytest.mark.parametrize("form", FORMATS)
 @pytest.mark.parametrize("path", ["news", "news?id=1&copy=2", "zoë's-(new)-ferry", "caf%C3%A9/a,b;c"])
+@pytest.mark.slow
 def test_the_links_of_every_format_are_recognised(service, form, path):
     edition = service.get_digest(FRIDAY, None).edition
     url = f"https://www.quay.example/{path}"

@@ -62,6 +62,7 @@ def store_as_0_9_did(history):
         ("Deals", "Deals", ("Deals", "shopping")),
     ],
 )
+@pytest.mark.slow
 def test_the_verdict_survives_a_recheck_and_retagging(history, category, section, expected):
     post = publish(history, category, section)
     crawl(history)

@@ -40,6 +40,7 @@ def rewrite(outlet, post, url=""):
 
 
 @pytest.mark.parametrize(("gap", "is_renamed"), [(7, False), (0, False), (0, True)])
+@pytest.mark.slow
 def test_a_post_that_redirects_to_another_stays_and_is_marked_as_removed(history, outlet, gap, is_renamed):
     deleted = outlet.publish()
     history.wait(gap)
@@ -77,6 +78,7 @@ def test_hiding_a_report_does_not_hide_the_news_that_replaces_it(history, outlet
 
 
 @pytest.mark.parametrize("writes", range(1, 9))
+@pytest.mark.slow
 def test_a_merge_may_be_interrupted_after_any_write(history, outlet, writes):
     post = outlet.publish()
     history.crawl(5)

@@ -8,7 +8,11 @@ from tests.support.changing_outlet import ChangingOutlet
 from tests.support.history import open_history
 from tests.support.message_history import MessageHistory
 
-pytestmark = [pytest.mark.usefixtures("small_gazetteer", "long_digests"), pytest.mark.parametrize("machines", [1, 2])]
+pytestmark = [
+    pytest.mark.usefixtures("small_gazetteer", "long_digests"),
+    pytest.mark.parametrize("machines", [1, 2]),
+    pytest.mark.slow,
+]
 
 # A step is a method of `MessageHistory`. A number after it says how many days ago.
 KNOWN_HISTORIES = {

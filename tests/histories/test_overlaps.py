@@ -23,7 +23,7 @@ from tests.support.changing_outlet import ChangingOutlet
 from tests.support.history import open_history
 from tests.support.waiting import WAIT_LIMIT_S
 
-pytestmark = pytest.mark.usefixtures("small_gazetteer")
+pytestmark = [pytest.mark.usefixtures("small_gazetteer"), pytest.mark.slow]
 READS_OF_STORIES = frozenset({"scan", "get", "refresh"})  # between two of these, the moment of a write doesn't matter
 
 

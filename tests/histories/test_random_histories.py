@@ -14,7 +14,7 @@ from tests.support.changing_outlet import PEOPLE, ChangingOutlet
 from tests.support.fuzzing import EXAMPLES_VARIABLE
 from tests.support.history import open_history
 
-pytestmark = [pytest.mark.hypothesis, pytest.mark.usefixtures("small_gazetteer")]
+pytestmark = [pytest.mark.hypothesis, pytest.mark.usefixtures("small_gazetteer"), pytest.mark.slow]
 
 MAX_POSTS = 5  # if more go missing at once, that counts as an outage
 POSITIONS = st.integers(0, MAX_POSTS - 1)

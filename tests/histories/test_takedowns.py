@@ -73,6 +73,7 @@ def stored_posts(history):
         ("block new block move", 1),
     ],
 )
+@pytest.mark.slow
 def test_a_moved_story_goes_and_those_that_shared_its_url_stay(history, steps, position):
     history.forget(play(history, steps)[position])
 

@@ -75,6 +75,7 @@ def test_a_spelling_that_is_switched_off_stays_in_the_list(index: Index, config:
     assert (last.text, last.use, last.stories) == (NICKNAME, "off", 0)
 
 
+@pytest.mark.slow
 def test_a_preview_counts_what_any_change_removes_and_an_undo_restores_it(
     any_index: Index, config: Config, rng: random.Random
 ) -> None:

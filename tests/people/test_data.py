@@ -3,6 +3,8 @@
 import tomllib
 from pathlib import Path
 
+import pytest
+
 from aggregator.people import Tagger
 from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.loading import find_conflicts, load
@@ -11,6 +13,7 @@ from tests.support.gazetteer_entries import TODAY
 from tests.support.newsroom import PEOPLE
 
 
+@pytest.mark.slow
 def test_the_shipped_gazetteer_has_no_errors() -> None:
     assert find_problems(load(), TODAY) == ()
 
@@ -47,6 +50,7 @@ def test_nicknames_and_former_names_find_the_person(shipped_tagger: Tagger) -> N
         assert [person.name for person in shipped_tagger.gazetteer.find(name)] == [expected]
 
 
+@pytest.mark.slow
 def test_the_shipped_files_have_no_contradictions() -> None:
     assert find_conflicts(None) == ()
 

@@ -160,6 +160,7 @@ def test_a_false_mark_of_an_earlier_release_goes_with_the_next_fetch(history):
         {"title": "Nova Vale buys a ferry"},
     ],
 )
+@pytest.mark.slow
 def test_a_real_edit_is_found_during_an_upgrade(history, as_stored, old_summary, change):
     assert list_kinds(history.crawl(as_stored(rss(), summary=old_summary), rss(**change))) == ["silent"]
 

@@ -63,6 +63,7 @@ def find_story(history):
         (select_wrong_everything, select_all, False),
     ],
 )
+@pytest.mark.slow
 def test_a_changed_selector_keeps_both_texts_without_a_mark(history, before, after, prints_dates):
     history.outlet.prints_dates = prints_dates
     first = crawl(history, before)

@@ -4,6 +4,7 @@ import warnings
 from importlib import import_module
 from typing import Any
 
+import pytest
 from fastapi.routing import iter_route_contexts
 
 import settings
@@ -44,6 +45,7 @@ def test_every_page_and_feed_has_its_url(index: Index, interface: dict[str, Any]
     assert set(interface["pages"]) <= {route.path for route in iter_route_contexts(make_app(index).routes)}
 
 
+@pytest.mark.slow
 def test_every_route_of_the_api_has_its_parameters_and_fields(index: Index, interface: dict[str, Any]) -> None:
     current = list_routes(make_client(make_app(index)).get(f"{API}/openapi.json").json())
     assert interface["routes"].keys() <= current.keys()

@@ -358,12 +358,14 @@ def under_each_scheduler(lives):
 
 
 @under_each_scheduler(HEALTHY_LIVES)
+@pytest.mark.slow
 def test_a_healthy_life_raises_no_alarm_and_keeps_its_heartbeat(project):
     assert project.messages() == []
     assert project.missed_heartbeats == []
 
 
 @under_each_scheduler(BROKEN_LIVES)
+@pytest.mark.slow
 def test_a_broken_life_is_reported_once_and_so_is_its_repair(project, life):
     assert [life.alarm in message["cause"] for message in project.messages()] == [True], project.messages()
     heartbeats = project.heartbeats

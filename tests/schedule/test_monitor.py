@@ -107,6 +107,7 @@ def only(prefix, result):
         (only("alerts", "breaks off"), "its process crashed"),
     ],
 )
+@pytest.mark.slow
 def test_work_that_stops_is_reported_once_and_so_is_its_return(room, outcome, description, caplog):
     room.work(1)
     room.work(2, outcome)

@@ -82,6 +82,7 @@ def list_event_ids(hits: Sequence[Hit]) -> list[str | None]:
 
 @pytest.mark.parametrize("text", QUERIES)
 @pytest.mark.parametrize("sort", ["relevance", "newest"])
+@pytest.mark.slow
 def test_each_event_appears_once_at_the_rank_of_its_best_story(event_search: EventSearch, text: str, sort: str) -> None:
     search = Search(sort="newest" if sort == "newest" else "relevance")
     expected = event_search.hits_by_event(text, search)

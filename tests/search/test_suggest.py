@@ -81,6 +81,7 @@ def test_the_limit_leaves_room_for_events_and_sites() -> None:
     assert len(Suggester(gazetteer).suggest("ardle", 3)) == 3
 
 
+@pytest.mark.slow
 def test_suggesting_is_about_as_fast_as_sorting_all_names() -> None:
     gazetteer = load()
     names = [outline.names[0] for outline in gazetteer.outlines.values()][:: len(gazetteer.outlines) // 100]

@@ -123,6 +123,7 @@ def test_a_story_that_a_reviewer_moves_takes_the_thread_of_its_new_event(index):
 
 @pytest.mark.parametrize("is_written", [False, True])
 @pytest.mark.parametrize("scenario", ["new stories", "older index", "merge"])
+@pytest.mark.slow
 def test_a_kill_at_any_write_leaves_the_threads_of_an_undisturbed_run(tmp_path, monkeypatch, scenario, is_written):
     monkeypatch.setattr(clusterer, "BATCH_SIZE", 3)
     save = SqliteAssignments.save

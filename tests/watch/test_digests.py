@@ -209,6 +209,7 @@ def test_an_invalid_channel_in_digest_to_is_rejected(subscriber: Subscriber) -> 
         ("Europe/London", date(2026, 10, 25)),
     ],
 )
+@pytest.mark.slow
 def test_each_story_is_in_exactly_one_digest_across_a_daylight_saving_change(
     subscriber: Subscriber, zone: str, change: date
 ) -> None:

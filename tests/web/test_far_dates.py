@@ -31,6 +31,7 @@ def client(index, request):
     return make_client(make_app_from_context(AppContext(config, index, make_web_gazetteer(), lambda: clock)))
 
 
+@pytest.mark.slow
 def test_no_far_date_is_a_server_error(client):
     statuses = {client.get(path.format(date)).status_code for path in PATHS for date in DATES}
     assert statuses == {200, 400, 422}

@@ -33,11 +33,13 @@ def fuzz_api(app: FastAPI, headers: dict[str, str] | None = None) -> set[int]:
     return statuses
 
 
+@pytest.mark.slow
 def test_responses_without_a_key_match_the_schema(sample_index: Index) -> None:
     assert {200, 401} <= fuzz_api(make_app(sample_index))
 
 
 @pytest.mark.usefixtures("empty_gazetteer")
+@pytest.mark.slow
 def test_responses_with_a_key_match_the_schema(index: Index, tmp_path: Path) -> None:
     add_stories(index, make_sample_stories())
     key = api_keys.add(index, "newsdesk", api_keys.SCOPES, NOW.now.date())

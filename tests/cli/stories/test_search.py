@@ -111,6 +111,7 @@ def assign_clusters(folder: Path, clusters: dict[str, str]) -> None:
         "published:[nonsense TO more]",
     ],
 )
+@pytest.mark.slow
 def test_a_malformed_query_does_not_fail(run: CliRunner, populated_dir: Path, query: str) -> None:
     result = run("search", query)
     assert result.returncode == 0

@@ -135,6 +135,7 @@ def test_an_outdated_text_is_detected_by_its_fetch_time_or_its_words(folder: Pat
     assert list_problems(folder) == ["2 stories are in the full-text index with another text"]
 
 
+@pytest.mark.slow
 def test_searches_and_writes_continue_during_a_rebuild(folder: Path) -> None:
     stop = Event()
 

@@ -118,6 +118,7 @@ def test_a_site_is_unreachable_when_three_crawls_read_no_source(index: Index) ->
     assert [incident.cause for incident in check_health(index, NOW + HOUR).resolved] == ["unreachable"]
 
 
+@pytest.mark.slow
 def test_a_layout_incident_is_resolved_only_when_the_bylines_return(index: Index) -> None:
     store_aged_stories(index, *(2 * DAY + n * HOUR for n in range(200)))
     store_aged_stories(index, *(n * HOUR for n in range(10)), authors=())

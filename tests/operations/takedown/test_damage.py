@@ -56,6 +56,7 @@ def salvage_urls(folder):
 
 @pytest.mark.parametrize("pack", [True, False])
 @pytest.mark.parametrize("example", range(12))
+@pytest.mark.slow
 def test_a_damaged_day_is_replayed_packed_and_cleaned(config, index, monkeypatch, rng, pack, example):
     rng, folder = random.Random(rng.random() + example), config.archive_dir
     with write_past_run(folder, *PAGES).open("rb") as file:

@@ -40,6 +40,7 @@ def test_signing_in_never_redirects_to_another_site(user: FormUser, target: str)
     assert {"HttpOnly", "SameSite=lax", "Secure"} <= set(response.headers["set-cookie"].split("; "))
 
 
+@pytest.mark.slow
 def test_every_write_is_rejected_without_the_right_session_origin_and_token(user: FormUser) -> None:
     add_watch(user.index, Watch("harbour", "ferry", ("feed",), NOW.now))
 
