@@ -71,6 +71,10 @@ def restore_backup(
         backups.restore_project(path, manifest, Path.cwd())
     with spinner("copying"):
         backups.restore(path, manifest, Config.load())
-    print_message("restored; check it with `aggregator doctor`. The first search rebuilds the full-text index")
+    if manifest.index == "elasticsearch":
+        print_message("restored; check it with `aggregator doctor`. The backup has no stories from Elasticsearch")
+        print_message("if the server has lost them, restore its snapshot, or run `aggregator replay --all`")
+    else:
+        print_message("restored; check it with `aggregator doctor`. The first search rebuilds the full-text index")
     print_message("before you start the scheduler, repeat the takedowns and corrections made since the backup")
     print_message("then run `aggregator crawl` and `aggregator watch skip`, so that nothing is sent twice")
