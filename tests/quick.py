@@ -93,7 +93,9 @@ def pytest_unconfigure(config: pytest.Config) -> None:
     reporter = config.pluginmanager.get_plugin("terminalreporter")
     if reporter is None:
         return
-    reporter.write_line("Left out: the tests on Elasticsearch, OpenSearch, Redis and Chromium, and all others that open")
+    reporter.write_line(
+        "Left out: the tests on Elasticsearch, OpenSearch, Redis and Chromium, and all others that open"
+    )
     reporter.write_line("a socket or start a process, except for those of the main job (tests/test_main_job.py).")
     if "not slow" in config.option.markexpr:
         reporter.write_line("The tests that are marked as slow were left out too.")

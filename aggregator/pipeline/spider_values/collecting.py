@@ -25,6 +25,9 @@ log = logging.getLogger(__name__)
 MAX_LINE_CHARS = 2000  # of a title, a name or a URL
 MAX_VALUE_BYTES = 2_000_000  # as JSON
 MAX_TIME_AHEAD = timedelta(days=1)  # a page may give its local time without a zone
+_LIST_FIELDS = frozenset({"authors", "media", "people", "attributions", "notices"})
+_MISTAKEN_NAMES = {"author": "authors", "date": "published", "headline": "title", "text": "body", "content": "body"}
+_ELEMENT = re.compile(r"<([a-z][\w-]*)[\s>].*</\1>|<(?:img|link|meta) .*>", re.DOTALL)
 _BLANK_LINES = re.compile(r"\n{3,}")
 
 
@@ -33,14 +36,17 @@ def collect_values(item: Item, report: Callable[[str], None]) -> Item:
 
     report: gets a message for each value that is ignored, unless it is empty.
     """
+    _unwrap_page_fields(item)
     given = item.state.take_values(EDITABLE_FIELDS)
     custom = clean_custom(item.state.fields.get("custom"), report)
     item.state.withdraw_custom(custom)
     if not item.is_from_page:
         return item
-    for name in EXPORT_FIELDS:
-        if name in item.state.fields and name not in item.state.original:
+    for name in sorted(item.state.fields.keys() - item.state.original.keys(), key=str):
+        if name in EXPORT_FIELDS:
             report(f"the spider's value for {name!r} is not stored, because the program computes it; use 'custom'")
+        elif name in _MISTAKEN_NAMES and _MISTAKEN_NAMES[name] not in given:
+            report(f"the spider's value for {name!r} is not stored; the story's field is {_MISTAKEN_NAMES[name]!r}")
 
     values: dict[str, Any] = {"custom": custom} if custom else {}
     for name in sorted(given):  # so that an explicit `published_precision` follows what `published` implies
@@ -57,11 +63,23 @@ def warn_of_page(page: Page, problem: str) -> None:
     log.info("%s %s", problem, page.url)
 
 
+def _unwrap_page_fields(item: Item) -> None:
+    """Undo what Scrapy's `ItemLoader` does to the fields that an item already has: it puts each into a list."""
+    for name, value in item.state.original.items():
+        if item.state.fields.get(name) == [value]:
+            item.state.fields[name] = value
+
+
 def _to_fields(name: str, value: Any, page: Page) -> dict[str, Any]:
     """Return the story's fields that a value sets, as JSON values. Raises ValueError, which doesn't quote the page."""
     value = _to_json_value(value)
     if _is_empty(value):
         return {}
+    parts = value if isinstance(value, list) else [value]
+    if any(isinstance(part, str) and _ELEMENT.fullmatch(part.strip()) for part in parts):
+        raise ValueError("it is HTML; end the selector in ::text or ::attr(NAME)")
+    if len(parts) == 1 and name not in _LIST_FIELDS:  # as from .getall() or an `ItemLoader`
+        (value,) = parts
     if name in ("published", "updated"):
         return _date_fields(name, value, page)
     value = _tidy(name, value, page)

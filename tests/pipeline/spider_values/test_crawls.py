@@ -12,7 +12,9 @@ from aggregator.errors import BadInput
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, ReadStage
 from aggregator.testing import read_saved_page
+from tests.support import forked
 from tests.support.articles import make_article_html
+from tests.support.project import SITES_PACKAGE
 
 HTML = make_article_html("Zora Quill opens a bakery").replace("</article>", '<i data-who="Petra Vale"></i></article>')
 URL = "https://news.example/story/bakery"
@@ -105,6 +107,18 @@ def test_edit_item_sees_the_merged_page_and_its_failure_loses_no_story(project, 
     assert "edit_item raised AttributeError at paper.py, line" in project.crawl().err
     (story,) = project.stories().values()
     assert story.authors == ("Petra Vale", "Ada Penhallow")
+
+
+def test_a_new_selector_reaches_stored_stories_when_their_pages_are_fetched_again(project, site):
+    add_paper(project, site, "")
+    project.crawl()
+    add_paper(project, site)
+    command = ["crawl", "paper", "-a", "refetch_days=7", "-s", f"SPIDER_MODULES={SITES_PACKAGE}"]
+    forked.run(command, forked.ROOT, project.environment(), program="scrapy")
+    assert site.statuses("/story/bakery") == [200, 200]
+    assert len(site.statuses("/feed")) == 2
+    (story,) = project.stories().values()
+    assert story.authors == ("Petra Vale",)
 
 
 def test_a_site_check_shows_the_values_and_the_mistakes(project, site):

@@ -8,6 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from scrapy import Selector
 from scrapy.http import HtmlResponse
+from scrapy.loader import ItemLoader
 
 from aggregator.archive import runs
 from aggregator.config import Config
@@ -76,6 +77,14 @@ def test_the_rest_is_extracted_as_before():
     assert read(with_values({"authors": ["Petra Vale"]})) == replace(read(PAGE), authors=("Petra Vale",))
 
 
+def test_an_item_loader_sets_only_what_was_added_to_it():
+    loader = ItemLoader(Item.of(PAGE), Selector(text=HTML))
+    loader.add_css("title", "h1::text")
+    item = collect_values(loader.load_item(), pytest.fail)
+    assert item.page.spider_values == {"title": TITLE}
+    assert item.state.find_edits() == {}
+
+
 def test_the_spiders_text_is_analysed():
     story = read(with_values({"title": "Ida Umberquill files for divorce"}))
     assert story.happenings == ("split",)
@@ -102,6 +111,9 @@ def test_an_empty_value_erases_nothing(value):
         ("author_urls", {"Petra": "javascript:alert(1)"}),
         ("people", ["Zora Quill"]),
         ("cluster", "mine"),
+        ("author", "Petra Vale"),
+        ("title", "<h1>Buns</h1>"),
+        ("body", ['<p class="text">One.</p>', "<p>Two.</p>"]),
         ("custom", "text"),
     ],
     ids=lambda value: str(value)[:20],
