@@ -14,6 +14,7 @@ from benchmarks.outlets import OutletServer
 from benchmarks.resources import ResourceUsage, measure_command
 from benchmarks.results import Results
 from benchmarks.stalls import FILE_VARIABLE
+from tests.support.backends import request_json, temporary_server_index
 
 ROOT = Path(__file__).parent.parent
 SITES = 8  # outlets; each gets at most two concurrent requests
@@ -99,11 +100,19 @@ class CrawlSetup:
 
     def measure_baseline(self, outlets: OutletServer, number: int) -> ResourceUsage:
         """Measure the baseline, a minimal Scrapy spider, on the same outlets."""
-        feeds = [feed for site in outlets.addresses for feed in outlets.feeds(site)]
         output_file = self.folder / f"baseline-{number}.jsonl"
-        usage = measure_command([sys.executable, "-m", "benchmarks.peers.baseline", output_file, *feeds], cwd=ROOT)
+        usage = _measure_spider("benchmarks.peers.baseline", output_file, outlets)
         if len(output_file.read_text().splitlines()) != self.page_count:
             sys.exit(f"the baseline spider lost pages:\n{usage.output[-3000:]}")
+        return usage
+
+    def measure_indexing_baseline(self, outlets: OutletServer, server_url: str) -> ResourceUsage:
+        """Measure the minimal spider with a pipeline that writes to a new index on this Elasticsearch server."""
+        with temporary_server_index(server_url) as address:
+            usage = _measure_spider("benchmarks.peers.indexing_baseline", address, outlets)
+            stored_count = request_json(f"{address}*/_count")["count"]
+        if stored_count != self.page_count:
+            sys.exit(f"the baseline spider indexed {stored_count} of {self.page_count} pages:\n{usage.output[-3000:]}")
         return usage
 
     def measure_trafilatura(self) -> ResourceUsage:
@@ -121,3 +130,9 @@ class CrawlSetup:
         tasks.write_text(json.dumps(urls))
         script = ROOT / "benchmarks" / "peers" / "news_please.py"
         return measure_command([python, script, self.folder / "news-please.jsonl", tasks])
+
+
+def _measure_spider(module: str, target: Path | str, outlets: OutletServer) -> ResourceUsage:
+    """Measure a minimal spider on the feeds of all outlets. target: where it stores its items."""
+    feeds = [feed for site in outlets.addresses for feed in outlets.feeds(site)]
+    return measure_command([sys.executable, "-m", module, target, *feeds], cwd=ROOT)

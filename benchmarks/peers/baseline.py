@@ -5,7 +5,7 @@ python -m benchmarks.peers.baseline OUT.jsonl FEED...
 
 import asyncio
 import sys
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Mapping
 from concurrent.futures import ProcessPoolExecutor
 from typing import Any
 
@@ -42,10 +42,11 @@ class BaselineSpider(scrapy.Spider):
         return await asyncio.get_running_loop().run_in_executor(POOL, extract, response.body, response.url)
 
 
-if __name__ == "__main__":
+def crawl(settings: Mapping[str, Any]) -> None:
+    """Run the spider. settings: those that say where its items go."""
     process = AsyncCrawlerProcess(
         {
-            "FEEDS": {sys.argv[1]: {"format": "jsonlines"}},
+            **settings,
             "CONCURRENT_REQUESTS": 32,
             "CONCURRENT_REQUESTS_PER_DOMAIN": 2,
             "DOWNLOAD_DELAY": 0,
@@ -58,3 +59,7 @@ if __name__ == "__main__":
     process.crawl(BaselineSpider)
     process.start()
     POOL.shutdown()
+
+
+if __name__ == "__main__":
+    crawl({"FEEDS": {sys.argv[1]: {"format": "jsonlines"}}})
