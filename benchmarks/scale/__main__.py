@@ -82,7 +82,9 @@ class ScaleBenchmark:
 
     def crawl(self) -> None:
         """Time a crawl of one story."""
-        self.report("crawl of one story", "s", [median(times) for times in time_crawls(self._addresses)])
+        crawls = time_crawls(self._addresses)
+        self.report("crawl of one story", "s", [median(usage.wall_s for usage in usages) for usages in crawls])
+        self.report("crawl of one story, CPU", "s", [median(usage.cpu_s for usage in usages) for usages in crawls])
 
     def backup(self) -> None:
         """Time `aggregator backup`, or a first snapshot on Elasticsearch."""

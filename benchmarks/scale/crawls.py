@@ -11,7 +11,7 @@ from aggregator.model import Story
 from benchmarks.corpus import Corpus
 from benchmarks.crawl_setup import ROOT
 from benchmarks.outlets import OutletServer
-from benchmarks.resources import measure_command
+from benchmarks.resources import ResourceUsage, measure_command
 
 TIMED_CRAWLS = 3
 # The clock is set to the day of the story, because a large corpus ends in the future.
@@ -28,13 +28,13 @@ class Outlet(NewsSpider):
 """
 
 
-def time_crawls(addresses: Sequence[str]) -> list[tuple[float, ...]]:
-    """Return the seconds of each crawl, for each index."""
+def time_crawls(addresses: Sequence[str]) -> list[tuple[ResourceUsage, ...]]:
+    """Return the cost of each crawl, for each index."""
     turns = [[_crawl_next_story(address) for address in addresses] for _ in range(TIMED_CRAWLS + 1)]
     return list(zip(*turns[1:], strict=True))  # the first crawl builds the window file
 
 
-def _crawl_next_story(address: str) -> float:
+def _crawl_next_story(address: str) -> ResourceUsage:
     with closing(open_index(address)) as index:
         (story,) = Corpus().stories(1, index.counts().stories)
     with tempfile.TemporaryDirectory() as folder:
@@ -44,6 +44,7 @@ def _crawl_next_story(address: str) -> float:
             Path(folder, "outlet.py").write_text(SPIDER.format(feeds=tuple(outlets.feeds("outlet"))))
             environment = {
                 "PYTHONPATH": folder,
+                "PYTHONDONTWRITEBYTECODE": "",  # otherwise each crawl may compile all modules again
                 "AGGREGATOR_SPIDER_MODULES": "outlet",
                 "AGGREGATOR_ALLOWED_PRIVATE_HOSTS": outlets.addresses["outlet"],
                 "AGGREGATOR_DOWNLOAD_DELAY": "0",
@@ -55,7 +56,7 @@ def _crawl_next_story(address: str) -> float:
             usage = measure_command([sys.executable, "-c", program, "crawl", "--format", "json"], environment, ROOT)
     if usage.status or '"new": 1' not in usage.output:
         sys.exit(f"the crawl did not store its story:\n{usage.output[-3000:]}")
-    return usage.wall_s
+    return usage
 
 
 def _render(story: Story) -> str:
