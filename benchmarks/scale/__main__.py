@@ -7,14 +7,18 @@ Each index has its own process, and these take turns, so that a busy
 machine slows all sizes equally. No request is repeated. Before each, the web app's cache is emptied and a story is
 written, as during a crawl, which also expires the caches of the index.
 
+The part `wait` leaves the caches alone. It requests pages from a real server at random times, while stories arrive.
+
 Filling takes about an hour for each backend. --keep leaves the embedded indexes in DIR, and the others on the server
-of `make elasticsearch`, for the next run. Exits with status 1 if a result misses its floor.
+of `make elasticsearch`, for the next run. `--part fill` measures nothing. Exits with status 1 if a result
+misses its floor.
 """
 
 import argparse
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, closing
+from functools import partial
 from itertools import chain
 from pathlib import Path
 from statistics import mean, median
@@ -27,6 +31,7 @@ from aggregator.search.common_words import update_common_words
 from benchmarks.corpus import fill, time_of
 from benchmarks.results import Results, median_unit_s
 from benchmarks.scale.crawls import time_crawls
+from benchmarks.scale.waiting import Arrivals, time_waiting
 from benchmarks.scale.workloads import (
     BATCH_SIZE,
     TIMED_BATCHES,
@@ -43,7 +48,7 @@ from tests.elasticsearch_server.session import server
 from tests.support.backends import temporary_server_index
 
 SIZES = (100_000, 1_000_000)
-PARTS = ("read", "backup", "write", "crawl")  # the last two change the index
+PARTS = ("read", "backup", "wait", "write", "crawl")  # the last three change the index
 SNAPSHOT_TIMEOUT_S = 1800
 
 
@@ -69,6 +74,15 @@ class ScaleBenchmark:
                 self.report(f"{kind}, p95", "ms", [p95(times) for times in elapsed])
                 self.report(f"{kind}, CPU", "ms", [median(cost.cpu_ms for cost in size_costs) for size_costs in costs])
             self._report_memory("reading", readers)
+
+    def wait(self, arrivals: Arrivals) -> None:
+        """Time the responses of a web server while stories arrive."""
+        by_index = [time_waiting(address, arrivals) for address in self._addresses]
+        for kind in by_index[0]:
+            self.report(f"wait for {kind}, median", "ms", [median(times[kind]) for times in by_index])
+            self.report(f"wait for {kind}, p95", "ms", [p95(times[kind]) for times in by_index])
+        requests = min(len(times["front page"]) for times in by_index)
+        print(f"  at least {requests} requests of each kind, and a story every {arrivals.interval_s:.0f} s")
 
     def write(self) -> None:
         """Time adding stories. The CPU time includes that of indexing in the background."""
@@ -102,7 +116,7 @@ class ScaleBenchmark:
     def report(self, label: str, unit: str, values: Sequence[float]) -> None:
         """Print a figure for each size. The last one and its ratio to the first are compared with the floors."""
         name = "_".join((self._backend, *label.replace(",", "").lower().split()))
-        line = f"  {label + ', ' + unit:34s}" + "".join(f"{value:12,.1f}" for value in values)
+        line = f"  {label + ', ' + unit:44s}" + "".join(f"{value:12,.1f}" for value in values)
         figures = {name: values[-1]}
         if len(values) > 1:
             figures[f"{name}_growth"] = growth = values[-1] / values[0]
@@ -144,7 +158,9 @@ def _take_snapshot(address: str) -> float:
     return float(response["snapshot"]["duration_in_millis"]) / 1000
 
 
-def measure(results: Results, backend: str, addresses: Mapping[int, str], parts: Sequence[str]) -> None:
+def measure(
+    results: Results, backend: str, addresses: Mapping[int, str], parts: Sequence[str], arrivals: Arrivals
+) -> None:
     """Fill the indexes of one backend, and run the chosen parts."""
     benchmark = ScaleBenchmark(results, backend, list(addresses.values()))
     counts = []
@@ -153,9 +169,10 @@ def measure(results: Results, backend: str, addresses: Mapping[int, str], parts:
         with closing(open_index(address)) as index:
             update_common_words(index, time_of(size))
             counts.append(index.counts())
-    print(f"{backend + ', stories':36s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
+    print(f"{backend + ', stories':46s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
     benchmark.report("disk", "MB", [count.size_bytes / 1e6 for count in counts])
-    runs = benchmark.read, benchmark.backup, benchmark.write, benchmark.crawl
+    wait: Callable[[], None] = partial(benchmark.wait, arrivals)
+    runs = benchmark.read, benchmark.backup, wait, benchmark.write, benchmark.crawl
     for part, run in zip(PARTS, runs, strict=True):
         if part in parts:
             run()
@@ -167,9 +184,14 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--sizes", type=int, nargs="+", default=SIZES)
     parser.add_argument("--backend", choices=BACKENDS, action="append")
-    parser.add_argument("--part", choices=PARTS, action="append")
+    parser.add_argument("--part", choices=("fill", *PARTS), action="append")
     parser.add_argument("--keep", type=Path, metavar="DIR")
+    parser.add_argument("--interval", type=float, default=Arrivals().interval_s, help="seconds between new stories")
+    parser.add_argument("--seconds", type=float, default=Arrivals().duration_s, help="the duration of the part `wait`")
     options = parser.parse_args()
+    if min(options.interval, options.seconds) <= 0:
+        parser.error("--interval and --seconds must be above 0")
+    arrivals = Arrivals(options.interval, options.seconds)
     results = Results()
     for backend in options.backend or BACKENDS:
         with ExitStack() as stack:
@@ -182,8 +204,9 @@ def main() -> None:
                     temporary_server_index(stack.enter_context(server(lasting=True)), f"{uuid4().hex}-")
                 )
             addresses = {size: f"{prefix}{size}" for size in sorted(options.sizes)}
-            measure(results, backend, addresses, options.part or PARTS)
-    results.check_floors("scale")
+            measure(results, backend, addresses, options.part or PARTS, arrivals)
+    if options.part != ["fill"]:
+        results.check_floors("scale")
 
 
 if __name__ == "__main__":

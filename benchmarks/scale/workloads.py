@@ -4,9 +4,10 @@ import gc
 import random
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import islice
 from multiprocessing import get_context
 from multiprocessing.managers import BaseManager
@@ -18,6 +19,7 @@ from zoneinfo import ZoneInfo
 import psutil
 from starlette.testclient import TestClient
 
+from aggregator.cli.services.serve import GC_THRESHOLD
 from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
 from aggregator.operations.backup import create_backup
@@ -26,6 +28,7 @@ from aggregator.search import Searcher, SearchRequest, lookup
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
+from aggregator.web.server import create_server, listen
 from benchmarks.corpus import SITES, Corpus, Query, make_page_record, misspell, person_id, time_of
 
 NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed requests of each kind
@@ -85,10 +88,28 @@ class ReadingWorkload(Workload):
         site_names = {f"site{number}": f"Outlet {number}" for number in range(SITES)}
         self._context = AppContext(config, self._index, gazetteer, lambda: self._clock, site_names=site_names)
         self._context.prepare()
-        self._client = TestClient(create_app(self._context))
+        self._app = create_app(self._context)
+        self._client = TestClient(self._app)
         names = lookup.build_lookup(lambda: gazetteer, self._clock.period, self._index)
         self._searcher = Searcher(self._index, lambda: gazetteer, names, self._clock.now)
         gc.freeze()  # as `aggregator serve` does
+        gc.set_threshold(GC_THRESHOLD)
+        self._serving = ExitStack()
+
+    def serve(self, now: datetime) -> int:
+        """Set the clock, and serve like `aggregator serve` until the workload is closed. Returns the port."""
+        self._clock = Clock(self._clock.zone, now)
+        listener = self._serving.enter_context(listen("127.0.0.1", 0))
+        self._serving.enter_context(self._app.state.preparer.running())
+        server = create_server(self._app)
+        self._serving.enter_context(ThreadPoolExecutor(1)).submit(server.run, [listener])
+        self._serving.callback(setattr, server, "should_exit", True)
+        return int(listener.getsockname()[1])
+
+    def close(self) -> None:
+        """Stop serving, and close the index."""
+        self._serving.close()
+        super().close()
 
     def requests(self, turn: int) -> dict[str, Sequence[Request]]:
         """Return the requests of each kind. All differ. Turn 0 has the most covered people and the latest days."""
@@ -115,7 +136,7 @@ class ReadingWorkload(Workload):
         }
 
     def time_request(self, request: Request) -> Cost:
-        """Answer a request with an empty cache."""
+        """Answer a request with no cached result. Stories that earlier requests have decoded stay in memory."""
         self._context.cache.clear()
         self._start()
         if isinstance(request, str):

@@ -1,0 +1,118 @@
+"""Times what a reader waits for while stories arrive, with a web server in a process of its own."""
+
+import random
+import time
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from dataclasses import dataclass
+from datetime import timedelta
+from http.client import HTTPConnection
+from itertools import cycle
+from math import ceil
+from urllib.parse import quote_plus
+
+from aggregator.index import Index, open_index
+from aggregator.model import Story
+from aggregator.query.nodes import Between
+from benchmarks.corpus import FILL_TIMEOUT_S, STORIES_PER_DAY, Corpus, person_id, time_of
+from benchmarks.scale.workloads import NAMES, ReadingWorkload, in_own_process
+
+MEAN_PAUSE_S = 0.5  # between a response and the next request
+PREPARED_KINDS = ("front page", "digest")
+UNPREPARED_READS = 20  # of each of these
+EVENTS, QUERIES = 40, 2000  # among which readers choose
+
+Paths = Mapping[str, Iterator[str]]  # by kind
+
+
+@dataclass(frozen=True, slots=True)
+class Arrivals:
+    """How many seconds pass between two stories, and for how long they arrive."""
+
+    interval_s: float = 86_400 / STORIES_PER_DAY
+    duration_s: float = 600.0
+
+
+def time_waiting(address: str, arrivals: Arrivals) -> dict[str, list[float]]:
+    """Return the milliseconds of each request, by kind. The index keeps the stories that have arrived."""
+    corpus = Corpus()
+    with (
+        closing(open_index(address, timeout_s=FILL_TIMEOUT_S)) as index,
+        in_own_process(ReadingWorkload, address) as server,
+    ):
+        size = index.counts().stories
+        count = 1 + UNPREPARED_READS + ceil(arrivals.duration_s / arrivals.interval_s)
+        first, *stories = corpus.stories(count, size)
+        _add_story(index, first)  # builds the window file
+        port = server.serve(time_of(size + count))
+        paths = _choose_paths(index, corpus, size + count)
+        for kind_paths in paths.values():  # loads the code and the templates
+            _time_request(port, next(kind_paths))
+        unprepared = _read_after_each_story(index, port, paths, stories[:UNPREPARED_READS])
+        return _read_at_random_times(index, port, paths, stories[UNPREPARED_READS:], arrivals.interval_s) | unprepared
+
+
+def _choose_paths(index: Index, corpus: Corpus, size: int) -> Paths:
+    yesterday = time_of(size) - timedelta(days=1)
+    events = index.top_clusters(Between(yesterday, None), EVENTS)
+    queries = dict.fromkeys(quote_plus(query.text) for query in corpus.queries(QUERIES))
+    shuffled = cycle(random.Random(1).sample(list(queries), len(queries)))
+    return {
+        "front page": cycle(["/"]),
+        "digest": cycle([f"/digests/{yesterday.date()}"]),
+        "event": cycle(f"/clusters/{event.cluster}" for event in events),
+        "celebrity page": cycle(f"/celebrities/{person_id(name)}" for name in corpus.names[:NAMES]),
+        "search page": (f"/search?q={query}" for query in shuffled),
+        "API search": (f"/api/v1/search?q={query}" for query in shuffled),
+    }
+
+
+def _read_after_each_story(index: Index, port: int, paths: Paths, stories: Sequence[Story]) -> dict[str, list[float]]:
+    """Time the worst case: a reader who comes before the server has prepared the page."""
+    times = defaultdict(list)
+    for story in stories:
+        _add_story(index, story)
+        for kind in PREPARED_KINDS:
+            times[f"unprepared {kind}"].append(_time_request(port, next(paths[kind])))
+    return times
+
+
+def _read_at_random_times(
+    index: Index, port: int, paths: Paths, stories: Sequence[Story], interval_s: float
+) -> dict[str, list[float]]:
+    """Request each kind of page in turn, until another thread has added all the stories."""
+
+    def add_stories() -> None:
+        for story in stories:
+            time.sleep(interval_s / 2)
+            _add_story(index, story)
+            time.sleep(interval_s / 2)
+
+    rng = random.Random(1)
+    times: dict[str, list[float]] = {kind: [] for kind in paths}
+    with ThreadPoolExecutor(1) as pool:
+        writer = pool.submit(add_stories)
+        while not writer.done() or len(times["digest"]) < 2:  # a percentile needs two values
+            for kind, kind_paths in paths.items():
+                time.sleep(rng.expovariate(1 / MEAN_PAUSE_S))
+                times[kind].append(_time_request(port, next(kind_paths)))
+        writer.result()
+    return times
+
+
+def _add_story(index: Index, story: Story) -> None:
+    index.put([story])
+    index.refresh()
+
+
+def _time_request(port: int, path: str) -> float:
+    started_s = time.perf_counter()
+    with closing(HTTPConnection("127.0.0.1", port, timeout=FILL_TIMEOUT_S)) as connection:
+        connection.request("GET", path, headers={"Accept-Language": "en", "Accept-Encoding": "gzip"})
+        response = connection.getresponse()
+        response.read()
+    if response.status >= 400:
+        raise RuntimeError(f"{path} answered with status {response.status}")
+    return 1000 * (time.perf_counter() - started_s)
