@@ -195,6 +195,8 @@ def _feed_response(
         outlets={story.site: context.site_name(story.site) for story in page.stories},
         images={story.id: safe_url(story.image) for story in stored if story and story.image},
     )
-    modified = max(feed.changed, last_correction_time(context.index) or EPOCH)  # a takedown leaves no newer story
-    headers = {"Last-Modified": format_datetime(modified.astimezone(UTC), usegmt=True)}
+    headers = {}
+    # After a correction, no date is right: its own could hide a story that was fetched before it, but stored after it.
+    if feed.changed >= (last_correction_time(context.index) or EPOCH):
+        headers["Last-Modified"] = format_datetime(feed.changed.astimezone(UTC), usegmt=True)
     return Response(render_feed(feed, form), media_type=MEDIA_TYPES[form], headers=headers)

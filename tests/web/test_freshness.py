@@ -11,11 +11,12 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown
+from aggregator.model import Correction
 from aggregator.operations.takedown.forget import take_down
 from aggregator.web.requests.dependencies import CurrentContext
 from tests.support.newsroom import NOON, ODALYS, make_full_story
-from tests.support.stories import unique_body
-from tests.support.web import NOW, add_stories, make_app, make_client
+from tests.support.stories import make_story, unique_body
+from tests.support.web import NOW, add_stories, get_json, make_app, make_client
 
 YESTERDAY = NOON - timedelta(days=1)
 LEAD = make_full_story(published=YESTERDAY, fetched=YESTERDAY)
@@ -46,7 +47,21 @@ def test_a_takedown_shows_in_the_next_response(client: TestClient, index: Index,
 def test_a_feed_counts_as_modified_by_a_takedown(client: TestClient, index: Index, tmp_path: Path) -> None:
     condition = {"If-Modified-Since": client.get("/feeds/search.atom").headers["last-modified"]}
     forget_lead(index, tmp_path)
-    assert client.get("/feeds/search.atom", headers=condition).status_code == 200
+    response = client.get("/feeds/search.atom", headers=condition)
+    assert response.status_code == 200
+    assert "last-modified" not in response.headers  # a story that is still on its way would be older
+
+
+def test_a_later_page_of_a_search_lacks_what_was_hidden_or_deleted_since_the_first(client, index):
+    index.put([make_story(f"regatta{number}", f"Regatta {number}", at=number) for number in range(6)])
+    index.refresh()
+    query = {"q": "regatta", "limit": 3}
+    query["after"] = get_json(client, "/search", **query)["next"]
+    hidden, deleted, other = (story["id"] for story in get_json(client, "/search", **query)["stories"])
+    index.correct([hidden], lambda _: (Correction("1", "hide"),))
+    index.delete([deleted])
+    index.refresh()
+    assert [story["id"] for story in get_json(client, "/search", **query)["stories"]] == [other]
 
 
 @pytest.mark.parametrize("change", [{"removed": NOON}, {"title": "Odalys Merrowick buys a mill"}])
