@@ -1,13 +1,15 @@
 """Tells a changed selector from an outlet's edit, if a spider has set the title or the body of a story.
 
-The callback cannot be run again on an archived page. So two pages are compared without the spider's values. If they
-don't differ then, both texts are kept, and the change between them is "unverified".
+The callback cannot be run again on an archived page. So two pages are compared without the spider's values. Unless
+they differ then, the change between their texts is "unverified". If they are the same, the new text also replaces the
+old one where it would otherwise be taken for a teaser or an error notice.
 """
 
 import asyncio
 from dataclasses import replace
-from itertools import pairwise
+from itertools import groupby, pairwise
 from pathlib import Path
+from typing import Literal
 
 from aggregator.drops import Drop
 from aggregator.model import SPIDER, Fetch, Page, Story
@@ -16,42 +18,54 @@ from aggregator.pipeline.item import Item
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
 from aggregator.revisions.worddiff import measure_change
 
+_Comparison = Literal["same", "different", "unknown"]
+
 
 async def mark_selector_changes(stored: Story, item: Item, pool: ReaderPool, archive_dir: Path) -> Story:
-    """Return the item's story with `is_unverified` on each fetch after which only the spider's text has changed."""
+    """Return the item's story with corrected `fetches` on both sides of each change that may be a selector's."""
     story = item.read
-    fetches = {story.fetched: item.to_fetch()}
-    fetches |= {fetch.at: fetch for fetch in (*stored.fetches, *story.fetches)}
+    fetches = {fetch.at: fetch for fetch in (item.to_fetch(), *stored.fetches, *story.fetches)}
     if not any(fetch.source == SPIDER for fetch in fetches.values()):
         return story
     fetches[story.fetched] = replace(fetches[story.fetched], text_hash=story.text_hash)
     unverified_times = {fetch.at for fetch in stored.fetches if fetch.is_unverified}
     is_new_fetch = all(fetch.at != story.fetched for fetch in stored.fetches)
 
-    async def is_unverified(earlier: Fetch, later: Fetch) -> bool:
-        if not is_new_fetch or story.fetched not in (earlier.at, later.at):
-            return earlier.at in unverified_times  # as it was decided when the second of them came
-        other = earlier if later.at == story.fetched else later
-        archived = await asyncio.to_thread(find_story_page, archive_dir, stored, other.at)
-        return archived is None or not await _has_outlet_edited(archived, item.page, pool)
+    async def load_page(fetch: Fetch) -> Page | None:
+        if fetch.at == story.fetched:
+            return item.page
+        return await asyncio.to_thread(find_story_page, archive_dir, stored, fetch.at)
 
     corrected = {fetch.at: fetch for fetch in story.fetches}
-    for earlier, later in pairwise(fetches[at] for at in sorted(fetches)):
-        has_new_text = SPIDER in (earlier.source, later.source) and earlier.text_hash != later.text_hash
-        if has_new_text and await is_unverified(earlier, later):
-            corrected[earlier.at] = replace(earlier, is_unverified=True)
+    ordered = [fetches[at] for at in sorted(fetches)]
+    by_text = [list(group) for _, group in groupby(ordered, key=lambda fetch: fetch.text_hash)]
+    for earlier_fetches, (later, *_) in pairwise(by_text):
+        first, earlier = earlier_fetches[0], earlier_fetches[-1]  # all but the first may have shown a substitute
+        if SPIDER not in (first.source, earlier.source, later.source):
+            continue
+        is_unverified = earlier.at in unverified_times  # as it was decided when the second of the two came
+        if is_new_fetch and story.fetched in (earlier.at, later.at):
+            comparison = await _compare_pages(await load_page(first), await load_page(later), pool)
+            is_unverified = comparison != "different"
+            corrected[later.at] = replace(later, is_selector_change=comparison == "same")
+        if is_unverified:
+            corrected[earlier.at] = replace(corrected.get(earlier.at, earlier), is_unverified=True)
     return replace(story, fetches=tuple(corrected.values()))
 
 
-async def _has_outlet_edited(first: Page, second: Page, pool: ReaderPool) -> bool:
-    """Return whether two pages differ substantially without the spider's values. A few words would prove nothing."""
+async def _compare_pages(first: Page | None, second: Page | None, pool: ReaderPool) -> _Comparison:
+    """Compare the texts of two pages without the spider's values. A minor change doesn't make them different."""
+    if first is None or second is None:
+        return "unknown"
+    if first.body == second.body:
+        return "same"
     before, after = await _read_without_values(first, pool), await _read_without_values(second, pool)
     if before is None or after is None:
-        return before != after  # if only the spider finds the text of both, nothing can be verified
+        return "unknown"
     if before.text_hash == after.text_hash:
-        return False
+        return "same"
     _, is_minor = measure_change((before.title, before.body), (after.title, after.body))
-    return not is_minor
+    return "same" if is_minor else "different"
 
 
 async def _read_without_values(page: Page, pool: ReaderPool) -> Story | None:

@@ -96,3 +96,15 @@ def test_a_spiders_day_replaces_a_more_precise_extracted_time(history):
     crawl(history, None)
     story = crawl(history, lambda item, response: item.update(published="2026-11-22"))
     assert (story.published.day, story.published_precision, story.published_source) == (22, "day", "spider")
+
+
+@pytest.mark.parametrize("is_archived", [True, False])
+def test_a_teaser_never_replaces_the_text_that_a_spider_selected(history, is_archived):
+    whole = crawl(history, select_all)
+    if not is_archived:
+        shutil.rmtree(history.config.archive_dir)
+    del history.outlet.posts[0].paragraphs[1:]
+    crawl(history, select_all)
+    history.wait(10_000)
+    story = crawl(history, select_all)
+    assert (story.body, len(story.fetches)) == (whole.body, 3)
