@@ -6,6 +6,7 @@ from typing import Any
 
 from aggregator.custom_fields import with_custom
 from aggregator.model import Story
+from aggregator.pipeline.raw_values import RAW
 from aggregator.pipeline.story_edits import edit_story
 from aggregator.reading.extract import text_hash
 from aggregator.reading.language import choose_language
@@ -14,7 +15,7 @@ from aggregator.reading.language import choose_language
 def apply_values(story: Story, values: Mapping[str, Any]) -> Story:
     """Return the story with these values, and with the fields that depend on them brought up to date."""
     story = with_custom(story, values.get("custom"), story.custom)
-    edits = {name: value for name, value in values.items() if name != "custom"}
+    edits = {name: value for name, value in values.items() if name not in ("custom", RAW)}
     if not edits:
         return story
     edited = edit_story(story, edits)

@@ -4,6 +4,7 @@ import json
 import logging
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
@@ -16,6 +17,7 @@ from aggregator.errors import BadInput
 from aggregator.model import FIRST_YEAR, SPIDER, Page, Story
 from aggregator.pipeline.exports import EXPORT_FIELDS
 from aggregator.pipeline.item import Item
+from aggregator.pipeline.raw_values import RAW, encode_raw_value
 from aggregator.pipeline.story_edits import EDITABLE_FIELDS, edit_story
 from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.text.printable import sanitize
@@ -54,6 +56,8 @@ def collect_values(item: Item, report: Callable[[str], None]) -> Item:
             values |= _to_fields(name, given[name], item.page)
         except ValueError as problem:
             report(f"the spider's value for {name!r} is ignored: {problem}")
+    if item.state.has_raw_values and (raw_values := _find_raw_values(given, values)):
+        values[RAW] = raw_values
     return replace(item, page=replace(item.page, spider_values={**item.page.spider_values, **values}))
 
 
@@ -68,6 +72,17 @@ def _unwrap_page_fields(item: Item) -> None:
     for name, value in item.state.original.items():
         if item.state.fields.get(name) == [value]:
             item.state.fields[name] = value
+
+
+def _find_raw_values(given: dict[str, Any], checked: dict[str, Any]) -> dict[str, Any]:
+    """Return the given values that our checks have changed or refused, as far as they can be archived."""
+    raw_values = {}
+    for name, value in given.items():
+        with suppress(ValueError):
+            as_json = _to_json_value(value)
+            if not _is_empty(as_json) and value != checked.get(name):
+                raw_values[name] = encode_raw_value(value, as_json)
+    return raw_values
 
 
 def _to_fields(name: str, value: Any, page: Page) -> dict[str, Any]:

@@ -9,8 +9,10 @@ import os
 import pickle
 import signal
 import socket
+import sys
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from importlib import import_module
 from multiprocessing.connection import Connection
 from multiprocessing.process import BaseProcess
@@ -19,7 +21,7 @@ from typing import Any
 
 from aggregator.parent_exit import signal_on_parent_exit
 
-MAX_MESSAGE_BYTES = 1024  # a message is the name of a function, a process id or an exit code
+MAX_MESSAGE_BYTES = 1 << 20  # more than a socket carries at once; the largest message has the environment
 EXIT_WAIT_S = 1.0
 
 
@@ -29,6 +31,22 @@ def is_safe_to_fork() -> bool:
         return len(os.listdir("/proc/self/task")) == 1
     except OSError:
         return False
+
+
+@dataclass(frozen=True, slots=True)
+class _WorkerStart:
+    """The function of a new worker, and what the project's code may have changed since the template was forked."""
+
+    main: Callable[[Connection], None]
+    variables: dict[str, str]
+    import_path: list[str]
+    directory: str
+
+    def adopt_environment(self) -> None:
+        os.environ.clear()
+        os.environ.update(self.variables)
+        sys.path[:] = self.import_path
+        os.chdir(self.directory)
 
 
 class TemplateProcess:
@@ -55,7 +73,8 @@ class TemplateProcess:
 
     def start_worker(self, main: Callable[[Connection], None], connection: Connection) -> "TemplateChild":
         """Fork a worker that calls *main* with its copy of the connection. Raises OSError if the template has died."""
-        pid = self._request(main, [connection.fileno()])
+        start = _WorkerStart(main, dict(os.environ), sys.path, os.getcwd())
+        pid = self._request(start, [connection.fileno()])
         return TemplateChild(self, pid)
 
     def end_worker(self, pid: int) -> int | None:
@@ -114,9 +133,11 @@ def _serve(requests: socket.socket, command_end: socket.socket, modules: Sequenc
             if not message:
                 return
             if descriptors:
+                start: _WorkerStart = pickle.loads(message)
+                start.adopt_environment()
                 for module in modules:
                     import_module(module)
-                worker = _fork_worker(pickle.loads(message), descriptors[0], requests)
+                worker = _fork_worker(start.main, descriptors[0], requests)
                 workers[worker.pid] = worker
                 reply = worker.pid
             else:

@@ -19,13 +19,15 @@ def run_item_editor(
     """Let a site edit the item of a page that it has served. A failure is only reported, so that no story is lost."""
     if not item.is_from_page:
         return
+    result = None
     try:
         result = edit_item(item, to_response(item.page, request))
     except Exception as error:  # noqa: BLE001 - a selector may meet any page
         frame = traceback.extract_tb(error.__traceback__)[:2][-1]  # that of the method, unless the call itself failed
         place = f"{Path(frame.filename).name}, line {frame.lineno}"
         report(f"edit_item raised {type(error).__name__} at {place}, so its further values are missing; fix that line")
-        return
+    if item.state.fields:
+        item.state.has_raw_values = False
     if result is not None and result is not item:
         report(f"edit_item returned a {type(result).__name__}; make it an ordinary method that only edits the item")
 

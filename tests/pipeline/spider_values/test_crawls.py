@@ -1,6 +1,7 @@
 """The values of spiders, pipelines and stages in real crawls, checks and a project's own tests."""
 
 import json
+import os
 from dataclasses import replace
 
 import pytest
@@ -40,6 +41,41 @@ class Plain(scrapy.Spider):
         item["published"] = "whenever"
         yield item
 """
+OLD_SPIDER = """
+import os
+from datetime import UTC, datetime
+
+import scrapy
+
+from aggregator.model import Page
+from aggregator.stage import Item
+
+os.environ["DESK"] = "Food"
+
+
+class Old(scrapy.Spider):
+    name = "old"
+    start_urls = [URL]
+
+    def parse(self, response):
+        item = Item.of(Page(response.url, response.body, self.name, datetime.now(UTC)))
+        item.update(title=["Buns by noon", "Share"], authors="Ada and Petra", published=datetime(2026, 3, 4))
+        item["body"] = response.css("p::text").getall()[:3]
+        yield item
+"""
+
+
+class CleanUp:
+    def process_item(self, item):
+        item["title"] = item["title"][0]
+        item["authors"] = item["authors"].split(" and ")
+        item["published"] = item["published"].replace(hour=9)
+        return item
+
+
+class SectionFromEnvironment(ReadStage):
+    def process(self, reading):
+        return replace(reading.story, section=os.environ["DESK"])
 
 
 class Early:
@@ -81,6 +117,23 @@ def test_a_plain_spiders_values_are_stored_and_replayed(project, site):
     assert (story.site, story.authors) == ("plain", ("Petra Vale",))
     project.run("replay", "--all")
     assert list(project.stories().values()) == [story]
+
+
+def test_an_older_projects_pipeline_gets_raw_values_and_its_stage_gets_its_environment(project, site, monkeypatch):
+    site.put("/story/bakery", HTML)
+    (project.sites_dir / "old.py").write_text(OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))))
+    options = {
+        "ITEM_PIPELINES": json.dumps(settings.ITEM_PIPELINES | {f"{__name__}.CleanUp": 250}),
+        "READ_STAGES": ",".join((*settings.READ_STAGES, f"{__name__}.SectionFromEnvironment")),
+    }
+    project.crawl("old", **options)
+    (story,) = project.stories().values()
+    assert (story.title, story.authors, story.published.hour) == ("Buns by noon", ("Ada", "Petra"), 9)
+    assert (story.body.count("\n\n"), story.section) == (2, "Food")
+    monkeypatch.setenv("DESK", "Food")  # the tests start the fork server of a replay before its spiders are loaded
+    rebuilt = f"embedded:{project.folder / 'rebuilt'}"
+    project.run("replay", "--all", INDEX=rebuilt, **options)
+    assert project.stories(rebuilt) == project.stories()
 
 
 def test_a_spider_pipelines_and_a_stage_fill_custom_together(project, site):

@@ -44,6 +44,7 @@ ANY_VALUE = st.recursive(
 
 def with_values(values, page=PAGE, report=pytest.fail):
     item = Item.of(page)
+    item.state.has_raw_values = False
     item.update(values)
     return collect_values(item, report).page
 
@@ -81,7 +82,8 @@ def test_an_item_loader_sets_only_what_was_added_to_it():
     loader = ItemLoader(Item.of(PAGE), Selector(text=HTML))
     loader.add_css("title", "h1::text")
     item = collect_values(loader.load_item(), pytest.fail)
-    assert item.page.spider_values == {"title": TITLE}
+    assert item.page.spider_values["title"] == TITLE
+    assert "url" not in item.page.spider_values
     assert item.state.find_edits() == {}
 
 
@@ -136,6 +138,8 @@ def test_a_page_whose_text_only_the_spider_finds_is_a_story():
     with pytest.raises(Drop):
         read(page)
     assert read(with_values({"body": PARAGRAPHS}, page)).body == "\n\n".join(PARAGRAPHS)
+    with pytest.raises(Drop, match="not found"):
+        read(with_values({"body": ["Sorry, this article is no longer available.", PARAGRAPHS[0]]}, page))
 
 
 @pytest.mark.parametrize(
