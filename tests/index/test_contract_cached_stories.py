@@ -29,7 +29,12 @@ WRITES = (
 
 @pytest.fixture
 def caching(index: Index, address: str) -> Iterator[Index]:
-    index.put([make_story("one", "A marathon", body="They ran."), make_story("two", "A regatta", at=2)])
+    index.put(
+        [
+            make_story("one", "A marathon", body="They ran.", custom={"desk": "sport"}),
+            make_story("two", "A regatta", at=2),
+        ]
+    )
     index.refresh()
     with closing(open_index(address, timeout_s=WAIT_LIMIT_S)) as other:
         other.cache_stories()
