@@ -8,7 +8,7 @@ from aggregator.happenings.grammar import Headline, is_passive, is_verb
 from aggregator.happenings.patterns import section_pattern
 
 OF_COUPLES = frozenset({"split", "engaged", "married", "pregnant", "birth", "miscarriage", "dating"})
-_OF_OPPONENTS = frozenset({"lawsuit", "feud"})
+OF_OPPONENTS = frozenset({"lawsuit", "feud"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +48,7 @@ def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: froze
         return frozenset()  # only the classifier may say who has died
     if headline.is_passing(cue) and headline.has_several_subjects(cue):
         return frozenset(headline.names_beside(cue))
-    if kind not in _OF_OPPONENTS:
+    if kind not in OF_OPPONENTS:
         return frozenset(headline.parties(cue, "partner" if kind in OF_COUPLES else ""))
     if is_passive(cue):
         return frozenset(headline.parties(cue))

@@ -1,7 +1,7 @@
 """The entry point of the package: tags a story with the people in it."""
 
 from collections import Counter
-from collections.abc import Collection, Hashable, Iterable
+from collections.abc import Collection, Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
@@ -11,8 +11,10 @@ from aggregator.model import Mention, Story, TaggedPerson, UnlinkedName
 from aggregator.people import cache
 from aggregator.people.gazetteer import Gazetteer, loading
 from aggregator.people.resolution import NameResolver
-from aggregator.people.resolving.roles import SHARE_WEIGHT, assign_roles
+from aggregator.people.resolving.background import find_background_people
+from aggregator.people.resolving.roles import SHARE_WEIGHT, Roles, assign_roles
 from aggregator.people.resolving.state import Rejected
+from aggregator.people.spelling.language import guess_language
 
 # Longer titles and bodies are truncated. This fits the longest live blogs, and takes 1.5 s if it is all names.
 MAX_TEXT_CHARS = 200_000
@@ -69,13 +71,28 @@ class Tagger:
         mentions, rejected, unknown_mentions = self._resolver.resolve(
             title, body, language, authors, labels=labels, year=year
         )
+        all_mentions = (*mentions, *unknown_mentions)
+        roles = assign_roles(mentions, has_body)
+        unknown_roles = assign_roles(all_mentions, has_body) if unknown_mentions else {}
+        if has_body and _is_english(title, language):
+            roles = self._demote_background(roles, title, body, all_mentions)
+            unknown_roles = self._demote_background(unknown_roles, title, body, all_mentions)
         people = []
-        for person_id, (role, salience) in assign_roles(mentions, has_body).items():
+        for person_id, (role, salience) in roles.items():
             person = self.gazetteer.person(person_id)
             people.append(TaggedPerson(person_id, person.name, role, salience, person.qid))
         people.sort(key=lambda person: -person.salience)
-        unlinked_names = _rank_unlinked_names(mentions, unknown_mentions, has_body)
+        unlinked_names = _rank_unlinked_names(unknown_mentions, unknown_roles)
         return Tagging(tuple(people), mentions, rejected, unlinked_names, unknown_mentions)
+
+    def _demote_background(self, roles: Roles, title: str, body: str, mentions: Sequence[Mention]) -> Roles:
+        """Return the roles with "mention" for the subjects who are only background. Their salience stays."""
+        subjects = {person for person, (role, _) in roles.items() if role == "about"}
+        roles = dict(roles)
+        for person in find_background_people(subjects, title, body, mentions, self.gazetteer):
+            _, salience = roles[person]
+            roles[person] = ("mention", salience)
+        return roles
 
     def find_listed_people(self, title: str, body: str, language: str) -> set[str]:
         """Return the ids of the people whom `tag` finds by a listed name or alias. This skips its later steps."""
@@ -161,13 +178,12 @@ def _cached_gazetteer(people_file: Path | None, files_state: Hashable) -> Gazett
     return cache.load(people_file)
 
 
-def _rank_unlinked_names(
-    mentions: Iterable[Mention], unknown_mentions: tuple[Mention, ...], has_body: bool
-) -> tuple[UnlinkedName, ...]:
-    """Score the unknown people together with the known ones, and return them under their first spelling."""
-    if not unknown_mentions:
-        return ()
-    roles = assign_roles((*mentions, *unknown_mentions), has_body)
+def _is_english(title: str, language: str | None) -> bool:
+    return (language or guess_language(title)).lower().startswith("en")
+
+
+def _rank_unlinked_names(unknown_mentions: Iterable[Mention], roles: Roles) -> tuple[UnlinkedName, ...]:
+    """Return the unknown people under their first spelling, the most salient first."""
     first_spellings: dict[str, str] = {}
     for mention in unknown_mentions:
         first_spellings.setdefault(mention.person, mention.text)

@@ -10,15 +10,17 @@ MIN_SUBJECT_MENTIONS = 3  # in the body, for someone in the lead to be a subject
 MIN_SUBJECT_SHARE = 0.5  # of the most mentioned person's count; at 0.34, one bystander in 12 became a subject
 TITLE_WEIGHT, LEAD_WEIGHT, SHARE_WEIGHT = 0.5, 0.2, 0.3  # the parts of salience; they add up to 1
 
+Roles = dict[str, tuple[Role, float]]  # the role and the salience, by `Mention.person`
 
-def assign_roles(mentions: Iterable[Mention], has_body: bool) -> dict[str, tuple[Role, float]]:
+
+def assign_roles(mentions: Iterable[Mention], has_body: bool) -> Roles:
     """Return the role and the salience (0 to 1) of each person. In a story without a body, everyone is a subject."""
     mentions = tuple(mentions)
     body_counts = Counter(mention.person for mention in mentions if mention.field == "body")
     max_count = max(body_counts.values(), default=0)
     in_title = {mention.person for mention in mentions if mention.field == "title"}
     in_lead = {mention.person for mention in mentions if mention.field == "body" and mention.start < LEAD_CHARS}
-    roles: dict[str, tuple[Role, float]] = {}
+    roles: Roles = {}
     for person in dict.fromkeys(mention.person for mention in mentions):
         share = body_counts[person] / max_count if max_count else 1.0
         is_in_lead = person in in_lead or not has_body
