@@ -59,6 +59,37 @@ def score_meaning(
     return score
 
 
+def yields_to_better_known(
+    meaning: Meaning,
+    meanings: Iterable[Meaning],
+    passage: StoryPassage,
+    hit: NameHit,
+    story: StoryState,
+    gazetteer: Gazetteer,
+) -> bool:
+    """Whether a one-word alias is also a better-known person's name, and too little shows that it has this meaning."""
+    rivals = [other for other in meanings if other.fame > meaning.fame]
+    if not rivals or " " in hit.name or meaning.rule != "alias" or not meaning.needs:
+        return False
+    is_named_in_full = story.labelled_ids.union(story.identified_ids).issuperset(meaning.people)
+    if is_named_in_full or _score_associates(meaning, passage, hit, story, gazetteer):
+        return False
+    if follows_own_occupation(passage, hit, _occupations(meaning.people, gazetteer)):
+        return False
+    rival_topics = {topic for rival in rivals for topic in rival.needs}
+    if len(_find_topic_words(story, rival_topics) - story.rules.GENERIC_TOPIC_WORDS) >= MIN_DISTANT_TOPIC_WORDS:
+        return True
+    # Anybody famous turns up on television, so "episode" and "finale" don't tell two people apart.
+    television_words = story.rules.TOPICS["tv"] - meaning.needs
+    own_words = _find_topic_words(story, meaning.needs)
+    return bool(own_words) and own_words <= television_words
+
+
+def _find_topic_words(story: StoryState, topics: Iterable[str]) -> set[str]:
+    """Return the words of these topics that are anywhere in the story."""
+    return {word for topic in topics for word in story.rules.TOPICS.get(topic, ()) if word in story.words}
+
+
 def _score_context(
     meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
 ) -> float:

@@ -138,3 +138,21 @@ def test_a_frequent_companion_distinguishes_namesakes() -> None:
     assert tag_ids("", text) == {"john", "sam-singer"}  # they have the same occupation
     gazetteer = replace(TAGGER.gazetteer, met=frozenset({("john", "sam-actor")}))
     assert {person.id for person in Tagger(gazetteer).tag("", text).people} == {"john", "sam-actor"}
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [
+        ("The Netflix season finale has a song by Zorvane, and the cast loved the episode.", {"singer"}),
+        ("At the reunion, the reality cast and the contestants heard a song from an album by Zorvane.", {"singer"}),
+        ("The Netflix season finale ends with Zorvane.", set()),
+        ("The contestants saw Zorvane leave the villa.", {"contestant"}),
+        ("Zorvane Hoggestan has an album. In the finale, Zorvane sang a song.", {"contestant"}),
+    ],
+)
+def test_a_famous_one_word_name_goes_to_a_namesake_only_with_evidence(body: str, expected: set[str]) -> None:
+    singer = make_entry("Zorvane", slug="singer", needs=MUSIC, occupations=("singer",), fame=2)
+    alias = Alias("Zorvane", frozenset({"reality"}))
+    contestant = make_entry("Zorvane Hoggestan", alias, slug="contestant", occupations=("reality",))
+    tagging = Tagger(Gazetteer.of([singer, contestant])).tag("", body, "en")
+    assert {person.id for person in tagging.people} == expected
