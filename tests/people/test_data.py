@@ -66,3 +66,21 @@ def test_every_merged_id_resolves_to_a_shipped_person() -> None:
     gazetteer = load()
     assert gazetteer.merged
     assert all(old not in gazetteer.entries and new in gazetteer.entries for old, new in gazetteer.merged.items())
+
+
+@pytest.mark.parametrize(
+    ("label", "person_id", "name"),
+    [("Octomom", "octomom", "Natalie Suleman"), ("Human Ken Doll", "human-ken-doll", "Jessica Alves")],
+)
+def test_a_label_of_the_press_tags_the_person_under_their_own_name(
+    shipped_tagger: Tagger, label: str, person_id: str, name: str
+) -> None:
+    for spelling in (label, name):
+        (person,) = shipped_tagger.tag(f"{spelling} gives an interview", "").people
+        assert (person.id, person.name) == (person_id, name)
+
+
+def test_a_users_entry_under_a_persons_earlier_name_extends_that_person(tmp_path: Path) -> None:
+    people_file = tmp_path / "people.toml"
+    people_file.write_text("[[person]]\nname = 'Octomom'\naliases = ['Zorvane']\n", encoding="utf-8")
+    assert [person.id for person in load(people_file).find("Zorvane")] == ["octomom"]

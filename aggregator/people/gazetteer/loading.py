@@ -202,7 +202,10 @@ def _find_shipped_id(entry: Entry, shipped_by_id: Mapping[str, Entry], shipped_i
     """The id under which one of the user's people is shipped, or an empty string."""
     slug, name = entry.person.id, key(entry.person.name)
     if slug in shipped_by_id:
-        return slug if key(shipped_by_id[slug].person.name) == name else ""
+        shipped = shipped_by_id[slug]
+        # An alias counts, because it may have been the person's name in an earlier release.
+        names = {key(shipped.person.name), *_unconditional_names([shipped])}
+        return slug if name in names else ""
     if entry.aliases[0].needs:
         return ""
     return shipped_id_by_name.get(name, "")
