@@ -17,9 +17,11 @@ _QUOTED_TITLE = re.compile(
 
 
 def normalise_headline(title: str) -> str:
-    """The headline in lower case, with "_" for each quoted title and figure of speech."""
+    """The headline in lower case, with "_" for each quoted title, figure of speech, and genre or scene of a film."""
     text = title[:MAX_TITLE_CHARS].translate(_QUOTES)
     text = _QUOTED_TITLE.sub("_", text).lower()
+    if _pattern("production").search(text) and not _pattern("not production").search(text):
+        text = _pattern("genres and scenes").sub("_", text)
     return _pattern("figures of speech").sub("_", text)
 
 
