@@ -88,11 +88,27 @@ def test_a_search_result_shows_the_matched_passage_unless_that_is_only_a_name(in
     assert get_text(get_page(client, "/search?q=merrowick&literal=1").cssselect(".excerpt")[0]) == SENTENCE
 
 
-def test_a_headline_that_is_its_own_evidence_is_shown_once(index: Index) -> None:
-    page = get_page(
-        make_client_with(index, make_event_story("quay", evidence=Evidence("reportedly", TITLE, "title"))), "/"
-    )
-    assert [get_text(label) for label in page.cssselect(".evidence")] == ["Reportedly in this headline by quay"]
+@pytest.mark.parametrize("path", ["/", "/search?q=bakery", "/celebrities/odalys-merrowick", f"/digests/{NOON.date()}"])
+@pytest.mark.parametrize(("label", "word"), [("reportedly", "Reportedly"), ("denial", "Denial")])
+def test_a_headlines_label_is_a_word_in_the_line_of_sources(index: Index, path: str, label: Any, word: str) -> None:
+    story = make_event_story("quay", body=SENTENCE, evidence=Evidence(label, TITLE, "title"))
+    (card,) = get_page(make_client_with(index, story), path).cssselect("article.event")
+    assert get_text(card.cssselect(".byline")[0]).startswith(f"{word} · quay")
+    assert not card.cssselect(".evidence")
+
+
+@pytest.mark.parametrize("author", ["Perpetua Lindgarth", 'Zoë "Z" O\'Fenn & <Co>'])
+def test_a_byline_leads_to_the_authors_stories(index: Index, author: str) -> None:
+    story = make_event_story("quay", authors=(author,))
+    client = make_client_with(index, story, make_event_story("port", "A boat is sold", authors=("Al Quorn",)))
+    (link,) = get_page(client, f"/stories/{story.id}").cssselect(".heading .byline a")
+    assert [get_text(title) for title in get_page(client, link.get("href")).cssselect(".event h2")] == [TITLE]
+
+
+def test_the_filters_of_a_search_begin_with_time_and_outlets(index: Index) -> None:
+    stories = make_event_story("quay", f"{TITLE}, and is sued"), make_event_story("port", f"{TITLE} amid a feud")
+    page = get_page(make_client_with(index, *stories), "/search?q=bakery")
+    assert [get_text(heading) for heading in page.cssselect("#filters h2")][:3] == ["Time", "Outlets", "Topics"]
 
 
 def test_followed_people_come_first_since_the_last_visit(index: Index) -> None:
