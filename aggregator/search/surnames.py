@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from itertools import pairwise
 
 from aggregator.people import Gazetteer
 from aggregator.people.matching.meanings import get_meanings
@@ -14,14 +15,39 @@ from aggregator.text.wordlists import load_dictionary
 
 def keep_names_apart(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
     """Return the query with the `other_names` of its words filled in."""
+    neighbours = set(pairwise(map(normalize_word, _list_wanted_words(node))))
+
+    def completes_name(word: str, other: str) -> bool:
+        """Whether the other name is meant, as in a possessive without its apostrophe: "Prince Williams"."""
+        word = normalize_word(word)
+        names = [f"{first} {other}" for first, second in neighbours if second == word]
+        names += [f"{other} {second}" for first, second in neighbours if first == word]
+        return any(name in gazetteer().ids_by_name for name in names)
+
+    def rewrite(node: Node) -> Node:
+        match node:
+            case And(parts) | Or(parts) | Best(parts):
+                return replace(node, parts=tuple(map(rewrite, parts)))
+            case Not(part) | Weighted(part) | Constant(part) | Preferring(part):
+                return replace(node, part=rewrite(part))
+            case Words(text):
+                pairs = [pair for pair in _list_other_names(text, gazetteer) if not completes_name(*pair)]
+                return replace(node, other_names=tuple(pairs))
+        return node
+
+    return rewrite(node)
+
+
+def _list_wanted_words(node: Node) -> Iterator[str]:
+    """Yield the plain words of a query in their order, without those that it excludes."""
     match node:
         case And(parts) | Or(parts) | Best(parts):
-            return replace(node, parts=tuple(keep_names_apart(part, gazetteer) for part in parts))
-        case Not(part) | Weighted(part) | Constant(part) | Preferring(part):
-            return replace(node, part=keep_names_apart(part, gazetteer))
+            for part in parts:
+                yield from _list_wanted_words(part)
+        case Weighted(part) | Constant(part) | Preferring(part):
+            yield from _list_wanted_words(part)
         case Words(text):
-            return replace(node, other_names=tuple(_list_other_names(text, gazetteer)))
-    return node
+            yield from split_words(text)
 
 
 def _list_other_names(text: str, gazetteer: Callable[[], Gazetteer]) -> Iterator[tuple[str, str]]:

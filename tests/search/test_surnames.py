@@ -44,6 +44,7 @@ def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
         ("ferry -Williams", {"first"}),
         ("William", {"first", "both", "german"}),
         ("Williams's", {*WITH_SURNAME, "first"}),
+        ("Ilse AND William", {"surname"}),
         ("Orrerys", {"first"}),
         ("stones", {"first"}),
     ],
