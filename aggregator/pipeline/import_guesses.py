@@ -104,7 +104,8 @@ def parse_past_date(text: str, now: datetime, is_day_first: bool | None) -> date
 def _names_another_date(column: str) -> bool:
     """Return whether a name such as "graduation_date" says what it is the date of, and that is not the story."""
     words = [word.lower() for word in _WORD_BREAK.split(column) if len(word) > 1]
-    if "date" not in column.lower() or not words:
+    is_one_word = len(words) + ("date" in column.lower()) <= 1
+    if is_one_word:
         return False
     return not any(word.startswith(_STORY_DATES) for word in words)
 

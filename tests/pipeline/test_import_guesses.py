@@ -82,7 +82,7 @@ def test_a_column_of_dates_is_recognised_and_named(write: Writer, name: str, dat
     "columns",
     [
         *({name: DAYS} for name in ("dateofbirth", "DOB", "Release date", "lastModified", "updated_at", "airdate")),
-        {"graduation_date": DAYS},
+        *({name: DAYS} for name in ("graduation_date", "sentenced_on", "opening_night", "user_created")),
         {"number": ["20251105", "1762336800"]},
         {"views": ["45966", "45986.5"]},
         {"season": ["May 2019", "2019-2020"]},
