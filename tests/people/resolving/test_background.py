@@ -47,6 +47,7 @@ def test_somebody_to_whom_the_headline_does_not_point_is_a_mention(title: str) -
         "Actress Maria Hoggestan opens a bakery",
         "Zelda Quarrymoor’s brother is arrested",
         "Zelda Quarrymoor and husband welcome third child",
+        "Zelda Quarrymoor hires a guy under investigation",
         "Father of Zelda Quarrymoor dies",
         "Zelda Quarrymoor's Co-Star Quits",
         "Soap star says that Zelda Quarrymoor lied",
