@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 
 from aggregator.clusters.words import is_negated
 from aggregator.model import Story
+from aggregator.ranking.reversals import negates
 from aggregator.ranking.wording import has_wording
 
 
@@ -51,7 +52,8 @@ def is_negative(title: str) -> bool:
 def choose_later_story(shown: Story, title: str, stories: Iterable[Story], zone: ZoneInfo) -> Story | None:
     """Return the latest of these stories with a negative headline after that of *shown*, unless that is negative too.
 
-    An original comes before any duplicate. The result is *shown* itself if its outlet has rewritten the headline.
+    One that negates a word of that headline comes first, and an original before any duplicate.
+    The result is *shown* itself if its outlet has rewritten the headline.
 
     title: the headline of *shown* as the digest has it.
     """
@@ -59,7 +61,11 @@ def choose_later_story(shown: Story, title: str, stories: Iterable[Story], zone:
         return None
     negative = (story for story in stories if _is_english(story) and is_negative(story.title))
     later = [story for story in negative if story.id == shown.id or _is_later(story, shown, zone)]
-    return max(later, key=lambda story: (story.duplicate_of is None, story.time, story.id), default=None)
+
+    def rank(story: Story) -> tuple[bool, bool, datetime, str]:
+        return negates(story.title, title), story.duplicate_of is None, story.time, story.id
+
+    return max(later, key=rank, default=None)
 
 
 def _is_english(story: Story) -> bool:

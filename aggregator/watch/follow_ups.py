@@ -14,7 +14,8 @@ from aggregator.ranking.wording import has_wording, stems
 
 MIN_NEW_WORDS = 2
 HEARSAY_LABELS = ("reportedly", "unnamed_source")
-_AS_WELL = re.compile(r"\b(?:also|both|too)\b", re.IGNORECASE)
+_ABOUT_A_CHILD = ("pregnant", "birth", "miscarriage")
+_AS_WELL = re.compile(r"\b(?:also|both|too|each|sisters|brothers|siblings)\b", re.IGNORECASE)
 
 
 def states_first(story: Story, earlier: Sequence[Story]) -> bool:
@@ -53,6 +54,8 @@ def _is_known_of_partner(kind: str, story: Story, earlier: Sequence[Story]) -> b
     pair = _people_of(kind, _stated_happenings(story))
     if kind not in OF_COUPLES or not _are_named_as_couple(pair, story):
         return False
+    if kind in _ABOUT_A_CHILD and not has_wording(story.title, "one family"):
+        return False  # "NAME and NAME are pregnant" may be two pieces of news
     known_people = (_people_of(kind, _known_happenings(other)) for other in earlier)
     return any(people and people <= pair for people in known_people)
 

@@ -1,6 +1,7 @@
 """A later headline with a negation or a refusal is shown below its item, and changes nothing else."""
 
 from dataclasses import replace
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -8,7 +9,7 @@ from aggregator.config import Config
 from aggregator.digest import FORMATS, Edition, StoredDigest, StoryLink, render
 from aggregator.digest.corrections import correct_edition
 from aggregator.digest.editing import shorten_event
-from aggregator.digest.later_headlines import is_negative
+from aggregator.digest.later_headlines import choose_later_story, is_negative
 from aggregator.digest.redaction import redact_edition
 from aggregator.digest.render import headline
 from aggregator.digest.updates import update_edition
@@ -149,3 +150,10 @@ def test_the_line_passes_to_the_successor_of_a_hidden_lead(index, edition, title
     updated = update(index, edition, make_report("pier", title, NOON + HOUR), LATER)
     hide(index, FIRST)
     assert (TITLE in render(correct_edition(index, updated), "html")) == has_line
+
+
+def test_a_negation_of_the_news_comes_before_a_later_one_of_something_else():
+    planned = make_report("quay", "Odalys Merrowick plans a concert")
+    taken_back = make_report("port", "Odalys Merrowick will focus on family, not concert", NIGHT)
+    other = make_report("pier", "Fans can't wait for Odalys Merrowick", NIGHT + HOUR)
+    assert choose_later_story(planned, planned.title, [taken_back, other], ZoneInfo("UTC")) == taken_back

@@ -169,6 +169,7 @@ def test_an_upgrade_sends_only_the_follow_ups_that_the_earlier_release_had_not_c
         ("arrested at the harbour", "and {} arrested at the harbour", True),
         ("dies at 70", "and {} found dead", True),
         ("is pregnant", "and {} are engaged", True),
+        ("is pregnant", "and {} are pregnant", True),
         ("is engaged", "is engaged, and {} is engaged too", True),
         ("is engaged", "is engaged, days after {} got engaged", True),
     ],
