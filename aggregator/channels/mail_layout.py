@@ -3,7 +3,7 @@
 import re
 
 _REPLACEMENTS = {"main": "div", "article": "div", "section": "div", "header": "div", "footer": "div", "mark": "span"}
-_TAG = re.compile(r'<(?P<slash>/?)(?P<name>\w++)(?P<attributes>(?:"[^"]*+"|[^"<>])*+)>')
+_TAG = re.compile(r'<(?P<slash>/?)(?P<name>\w++)(?P<attributes>(?>(?:"[^"]*+"|[^"<>])*))>')
 # Outlook for Windows limits the width only of a table. No other program reads what these comments contain.
 _COLUMN_START = (
     '<!--[if mso]><table role="presentation" align="center" width="640"><tr><td style="padding: 20px"><![endif]-->'
