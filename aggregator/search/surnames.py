@@ -7,7 +7,7 @@ from itertools import pairwise
 from aggregator.people import Gazetteer
 from aggregator.people.matching.meanings import get_meanings
 from aggregator.query.analysis import normalize_word, split_words, stem
-from aggregator.query.nodes import And, Best, Constant, Node, Not, Or, Preferring, Weighted, Words
+from aggregator.query.nodes import And, Best, Constant, Node, Not, Or, Preferring, Weighted, Words, wanted_leaves
 from aggregator.search.name_words import is_given_name, is_ordinary
 from aggregator.search.names import NameRecogniser
 from aggregator.text.wordlists import load_dictionary
@@ -15,7 +15,8 @@ from aggregator.text.wordlists import load_dictionary
 
 def keep_names_apart(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
     """Return the query with the `other_names` of its words filled in."""
-    neighbours = set(pairwise(map(normalize_word, _list_wanted_words(node))))
+    wanted_text = " ".join(leaf.text for leaf in wanted_leaves(node) if isinstance(leaf, Words))
+    neighbours = set(pairwise(map(normalize_word, split_words(wanted_text))))
 
     def completes_name(word: str, other: str) -> bool:
         """Whether the other name is meant, as in a possessive without its apostrophe: "Prince Williams"."""
@@ -36,18 +37,6 @@ def keep_names_apart(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
         return node
 
     return rewrite(node)
-
-
-def _list_wanted_words(node: Node) -> Iterator[str]:
-    """Yield the plain words of a query in their order, without those that it excludes."""
-    match node:
-        case And(parts) | Or(parts) | Best(parts):
-            for part in parts:
-                yield from _list_wanted_words(part)
-        case Weighted(part) | Constant(part) | Preferring(part):
-            yield from _list_wanted_words(part)
-        case Words(text):
-            yield from split_words(text)
 
 
 def _list_other_names(text: str, gazetteer: Callable[[], Gazetteer]) -> Iterator[tuple[str, str]]:
