@@ -41,11 +41,13 @@ def test_a_day_that_another_process_is_sending_cannot_be_started(log):
     assert start(log, "second") is None
 
 
-@pytest.mark.parametrize(("state", "message_id"), [("failed", "first"), ("delivered", "second")])
-def test_a_retry_keeps_the_message_id_and_a_resend_does_not(log, state, message_id):
+@pytest.mark.parametrize(("state", "keeps_id"), [("failed", True), ("delivered", False)])
+def test_a_retry_keeps_the_message_id_and_a_resend_does_not(log, state, keeps_id):
     start(log)
     log.record_end(TODAY, state, NOON)
-    assert start(log, "second", resend=True) == message_id
+    message_id = start(log, "first", resend=True)
+    assert message_id
+    assert (message_id == "first") is keeps_id
 
 
 @pytest.mark.parametrize(("state", "is_sent"), [("failed", False), ("delivered", True)])
