@@ -64,7 +64,7 @@ def get_notices(page: html.HtmlElement) -> str:
 
 def list_lead_outlets(page: html.HtmlElement) -> list[str]:
     """Return the outlet of each digest item, for stories from `make_outlet_story`."""
-    return [get_text(heading).removesuffix(" tells") for heading in page.cssselect("article h2")]
+    return [get_text(heading).removesuffix(" tells") for heading in page.cssselect("article h2, .as-article h2")]
 
 
 def parse_last_mail(mailbox: Mailbox) -> html.HtmlElement:
