@@ -7,6 +7,7 @@ import pytest
 from aggregator.index import open_index
 from tests.support.backends import SERVERS, request_json, temporary_index
 from tests.support.migration import make_migration
+from tests.support.search_gateway import error_reply, run_gateway
 from tests.support.stories import make_story
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -62,3 +63,27 @@ def test_values_can_be_filtered_and_counted_after_a_copy_and_a_migration(index, 
     body = {"aggs": {"desks": {"terms": {"field": "custom_pairs", "include": "desk=.*"}}}}
     buckets = request_json(f"{address}/_search", "POST", body)["aggregations"]["desks"]["buckets"]
     assert buckets == [{"key": "desk=Reality TV", "doc_count": 2}, {"key": "desk=Music", "doc_count": 1}]
+
+
+def refuse_mappings(request):
+    if request.method == "PUT" and request.path.endswith("/_mapping"):
+        return error_reply(403, "security_exception", "action [indices:admin/mapping/put] is unauthorized")
+    return None
+
+
+@pytest.mark.elasticsearch
+@pytest.mark.parametrize("address", ["elasticsearch"], indirect=True)
+def test_a_key_that_may_not_add_the_mapping_stores_the_stories_and_warns_once(index, address, caplog):
+    server, _, name = address.rpartition("/")
+    with (
+        run_gateway(refuse_mappings, server) as url,
+        closing(open_index(f"{url}/{name}", timeout_s=WAIT_LIMIT_S)) as limited,
+    ):
+        limited.put(STORIES[:1])
+        limited.put(STORIES[1:])
+        assert [story.custom for story in limited.get(["a", "b", "plain"])] == [{}, {}, {}]
+        assert caplog.text.count("run `aggregator replay --all`") == 1
+
+        index.put(STORIES[:1])
+        limited.put(STORIES[1:])
+        assert [story.custom for story in limited.get(["a", "b"])] == [STORIES[0].custom, STORIES[1].custom]

@@ -17,7 +17,7 @@ from uuid import uuid4
 
 import httpx2
 import pytest
-from elasticsearch import AuthorizationException
+from elasticsearch import AuthorizationException, ElasticsearchWarning
 
 from aggregator.errors import BadSetting, IndexUnavailable
 from aggregator.index import Search
@@ -141,19 +141,12 @@ def test_the_crawl_key_can_write_stories_but_not_manage_indices(secured_server: 
         check_access_denied(lambda: Migration(server, name, lambda message: None).run(1, 0))
 
 
-def test_the_crawl_key_stores_custom_fields_once_another_key_has_mapped_them(secured_server, name, caplog):
-    with (
-        closing(secured_server.open_index(name, api_key=secured_server.create_api_key(name))) as admin,
-        closing(secured_server.open_index(name, api_key=secured_server.create_api_key(name, "crawl"))) as crawler,
-    ):
-        crawler.put([make_story("a", custom={"desk": "tv"}), make_story("plain")])
-        crawler.put([make_story("b", custom={"desk": "tv"})])
-        assert [story.custom for story in crawler.get(["a", "plain", "b"])] == [{}, {}, {}]
-        assert caplog.text.count("run `aggregator replay --all`") == 1
-
-        admin.put([make_story("a", custom={"desk": "tv"})])
-        crawler.put([make_story("c", custom={"rank": 2})])
-        assert [story.custom for story in crawler.get(["a", "c"])] == [{"desk": "tv"}, {"rank": 2}]
+def test_the_crawl_key_can_add_the_mapping_of_custom_fields_with_a_warning(secured_server, name):
+    secured_server.open_index(name, api_key=secured_server.create_api_key(name)).close()
+    with closing(secured_server.open_index(name, api_key=secured_server.create_api_key(name, "crawl"))) as index:
+        with pytest.warns(ElasticsearchWarning, match="will not permit mapping updates in the next major release"):
+            index.put([make_story("a", custom={"desk": "tv"})])
+        assert index.get(["a"])[0].custom == {"desk": "tv"}
 
 
 def test_the_read_key_can_search_but_not_write(secured_server: SecuredServer, name: str) -> None:
