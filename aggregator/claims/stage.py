@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from aggregator.claims.labeller import NO_EVIDENCE, label_text
-from aggregator.model import Claim, Story
+from aggregator.model import Claim, Story, is_english_or_unknown
 from aggregator.people.spelling.language import guess_language
 from aggregator.reading import Reading
 from aggregator.reading.stage import ReadStage
@@ -41,5 +41,5 @@ label_story = label_claim  # its name in earlier releases
 
 
 def _is_english(story: Story) -> bool:
-    is_declared_english = (story.language or "en").startswith("en")
+    is_declared_english = is_english_or_unknown(story.language)
     return is_declared_english and guess_language(f"{story.title}\n{story.body}") == "en"

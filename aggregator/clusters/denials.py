@@ -6,7 +6,7 @@ from typing import Protocol
 from aggregator.clusters.shown_labels import MAX_SOURCE_START
 from aggregator.clusters.words import stems
 from aggregator.happenings.kinds import HAPPENINGS
-from aggregator.model import Evidence, Mention, TaggedPerson
+from aggregator.model import Evidence, Mention, TaggedPerson, is_english_or_unknown
 
 MIN_SHARED_WORDS = 2  # apart from the names of people
 MAX_SHORT_HEADLINE_WORDS = 4  # a headline with no more words than this, apart from names, need share only one
@@ -47,7 +47,7 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
     """
     if story.evidence is None or story.evidence.label != "denial":
         return False
-    if story.id == shown.id or not (shown.language or "en").startswith("en"):
+    if story.id == shown.id or not is_english_or_unknown(shown.language):
         return True  # denials are English, so only the event connects them with a headline in another language
     names = " ".join(mention.text for mention in shown.mentions if mention.field == "title")
     claim = stems(shown.title) - stems(names)

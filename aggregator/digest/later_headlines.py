@@ -6,7 +6,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from aggregator.clusters.words import is_negated
-from aggregator.model import Story
+from aggregator.model import Story, is_english_or_unknown
 from aggregator.ranking.reversals import negates
 from aggregator.ranking.wording import has_wording
 
@@ -57,19 +57,15 @@ def choose_later_story(shown: Story, title: str, stories: Iterable[Story], zone:
 
     title: the headline of *shown* as the digest has it.
     """
-    if is_negative(title) or not _is_english(shown):
+    if is_negative(title) or not is_english_or_unknown(shown.language):
         return None
-    negative = (story for story in stories if _is_english(story) and is_negative(story.title))
+    negative = (story for story in stories if is_english_or_unknown(story.language) and is_negative(story.title))
     later = [story for story in negative if story.id == shown.id or _is_later(story, shown, zone)]
 
     def rank(story: Story) -> tuple[bool, bool, datetime, str]:
         return negates(story.title, title), story.duplicate_of is None, story.time, story.id
 
     return max(later, key=rank, default=None)
-
-
-def _is_english(story: Story) -> bool:
-    return (story.language or "en").startswith("en")
 
 
 def _is_later(story: Story, shown: Story, zone: ZoneInfo) -> bool:
