@@ -1,6 +1,7 @@
 """Finds the people who are only the background of a story, because its headline says that it is somebody else's."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence, Set
 from functools import partial
 
@@ -14,6 +15,7 @@ from aggregator.people.gazetteer.entry import ROMANTIC_KINDS
 from aggregator.people.spelling.fold import key
 
 MAX_INTRODUCTION_CHARS = 60  # before a name: "her husband, the film director"
+MIN_LEADING_MENTIONS = 6  # in a short text, an aside is enough to make somebody the most named
 
 _NAME = "_"  # stands for each name in a headline
 _PERSON_SECTIONS = ("other person", "partner", "described person")
@@ -26,6 +28,8 @@ def find_background_people(
     candidates: Set[str], title: str, body: str, mentions: Sequence[Mention], gazetteer: Gazetteer
 ) -> set[str]:
     """Return the candidates whom an English headline neither names nor points to, if it names a listed person.
+
+    Whoever the text names most, and often, is never background.
 
     candidates: values of `Mention.person`. mentions: those of listed and of unlisted people.
     """
@@ -41,7 +45,7 @@ def find_background_people(
     if _describes_somebody(headline) or (has_two_sides and len(in_title) == 1):
         return set()
 
-    background = set(candidates) - in_title
+    background = set(candidates) - in_title - _find_most_named(mentions)
     their_mentions = [mention for mention in mentions if mention.person in background]
     background -= _find_partly_named(headline, their_mentions)
     for person_id in listed_ids:
@@ -51,6 +55,13 @@ def find_background_people(
         background -= _find_listed_partners(listed_ids, gazetteer, is_split)
         background -= _find_stated_partners(body, their_mentions, is_split)
     return background
+
+
+def _find_most_named(mentions: Iterable[Mention]) -> set[str]:
+    """Return those whom the body names at least as often as anybody else, and at least MIN_LEADING_MENTIONS times."""
+    counts = Counter(mention.person for mention in mentions if mention.field == "body")
+    needed = max([MIN_LEADING_MENTIONS, *counts.values()])
+    return {person for person, count in counts.items() if count >= needed}
 
 
 def _mask_names(title: str, mentions: Iterable[Mention]) -> str:

@@ -78,6 +78,13 @@ def test_the_news_of_a_couple_is_also_about_the_partner_in_the_text(news: str, o
     assert find_role(f"Zelda Quarrymoor {news}", opening) == role
 
 
+@pytest.mark.parametrize(("his_count", "her_count", "role"), [(6, 6, "about"), (5, 1, "mention"), (6, 7, "mention")])
+def test_whoever_the_text_names_most_and_often_stays_a_subject(his_count, her_count, role) -> None:
+    body = "Peter Vantongeren spoke. " * his_count + "Zelda Quarrymoor listened. " * her_count
+    people = TAGGER.tag("Zelda Quarrymoor opens a bakery", body, "en").people
+    assert {person.name: person.role for person in people} == {"Zelda Quarrymoor": "about", "Peter Vantongeren": role}
+
+
 @pytest.mark.parametrize(("language", "role"), [("nl", "about"), ("en-GB", "mention"), (None, "mention")])
 def test_only_an_english_headline_rules_people_out(language: str | None, role: str) -> None:
     assert find_role("Zelda Quarrymoor in Amsterdam for the weekend", language=language) == role
