@@ -13,7 +13,8 @@ from benchmarks.known_items import run_scorer
 def main() -> None:
     """Run the benchmark."""
     argparse.ArgumentParser(description=__doc__).parse_known_args()
-    run_scorer(labelled.locate("by-celebrity", "score.py"), "by_celebrity")
+    results = run_scorer(labelled.locate("by-celebrity", "score.py"))
+    results.check_floors("by_celebrity")
 
 
 if __name__ == "__main__":
