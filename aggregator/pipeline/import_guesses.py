@@ -32,7 +32,7 @@ _DATA = Path(__file__).parent / "data"
 _OTHER_DATES = read_list(_DATA / "other_dates.txt")
 _STORY_DATES = read_list(_DATA / "story_dates.txt")
 _OTHER_ADDRESSES = read_list(_DATA / "other_addresses.txt")
-_WORD_BREAK = re.compile(r"[\W\d_]+|(?<=[a-z])(?=[A-Z])|(?i:date)")  # as in "air_day", "airDay" and "airdate"
+_WORD_BREAK = re.compile(r"[\W\d_]+|(?<=[a-z])(?=[A-Z])|(?i:date|time)")  # as in "air_day", "airDay" and "airdate"
 _BARE_NUMBER = re.compile(r"[+-]?[\d\s,]+(?:\.\d+)?")
 _WITH_YEAR = re.compile(r"\b(?:19|20)\d\d|^\d\d?/\d\d?/\d\d\b")
 _ADDRESS = re.compile(r"(?:https?://[^/\s]+|[\w.-]{1,250}\.[a-z]{2,20})/\S+(?<!…)(?<!\.\.\.)", re.IGNORECASE)
@@ -104,10 +104,10 @@ def parse_past_date(text: str, now: datetime, is_day_first: bool | None) -> date
 def _names_another_date(column: str) -> bool:
     """Return whether a name such as "graduation_date" says what it is the date of, and that is not the story."""
     words = [word.lower() for word in _WORD_BREAK.split(column) if len(word) > 1]
-    is_one_word = len(words) + ("date" in column.lower()) <= 1
-    if is_one_word:
+    if not words or any(word.startswith(_STORY_DATES) for word in words):
         return False
-    return not any(word.startswith(_STORY_DATES) for word in words)
+    is_compound = len(words) > 1 or "date" in column.lower() or "time" in column.lower()
+    return is_compound or words[0].endswith("ed")  # any other single word may mean "date" in some language
 
 
 def _are_story_dates(texts: Sequence[str], now: datetime) -> bool:

@@ -69,6 +69,8 @@ def read_notes(path: Path) -> list[str]:
         ("seendate", ["20251105T101500Z", "20251125T101500Z"]),
         ("Posted on", ["Nov 5, 2025", "25 November 2025"]),
         ("Date of publication", DAYS),
+        ("Timestamp", DAYS),
+        ("time", DAYS),
         ("Datum", ["05/11/2025", "25/11/2025"]),
     ],
 )
@@ -83,6 +85,7 @@ def test_a_column_of_dates_is_recognised_and_named(write: Writer, name: str, dat
     [
         *({name: DAYS} for name in ("dateofbirth", "DOB", "Release date", "lastModified", "updated_at", "airdate")),
         *({name: DAYS} for name in ("graduation_date", "sentenced_on", "opening_night", "user_created")),
+        *({name: DAYS} for name in ("sentenced", "sentencing_time", "postponed_date")),
         {"number": ["20251105", "1762336800"]},
         {"views": ["45966", "45986.5"]},
         {"season": ["May 2019", "2019-2020"]},
