@@ -2,7 +2,8 @@
 
 The callback cannot be run again on an archived page. So two pages are compared without the spider's values. Unless
 they differ then, the change between their texts is "unverified". If they are the same, the new text also replaces the
-old one where it would otherwise be taken for a teaser or an error notice.
+old one where it would otherwise be taken for a teaser or an error notice. Only identical pages allow a teaser to
+replace a text that the spider had selected, because the spider may have read a part that extraction doesn't see.
 """
 
 import asyncio
@@ -16,9 +17,10 @@ from aggregator.model import SPIDER, Fetch, Page, Story
 from aggregator.pipeline.archived_pages import find_story_page
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
+from aggregator.revisions.merge import all_revisions, as_revision, is_substitute
 from aggregator.revisions.worddiff import measure_change
 
-_Comparison = Literal["same", "different", "unknown"]
+_Comparison = Literal["identical", "same", "different", "unknown"]
 
 
 async def mark_selector_changes(stored: Story, item: Item, pool: ReaderPool, archive_dir: Path) -> Story:
@@ -30,6 +32,7 @@ async def mark_selector_changes(stored: Story, item: Item, pool: ReaderPool, arc
     fetches[story.fetched] = replace(fetches[story.fetched], text_hash=story.text_hash)
     unverified_times = {fetch.at for fetch in stored.fetches if fetch.is_unverified}
     is_new_fetch = all(fetch.at != story.fetched for fetch in stored.fetches)
+    texts = {text.text_hash: text for text in (*all_revisions(stored), as_revision(story))}
 
     async def load_page(fetch: Fetch) -> Page | None:
         if fetch.at == story.fetched:
@@ -47,7 +50,9 @@ async def mark_selector_changes(stored: Story, item: Item, pool: ReaderPool, arc
         if is_new_fetch and story.fetched in (earlier.at, later.at):
             comparison = await _compare_pages(await load_page(first), await load_page(later), pool)
             is_unverified = comparison != "different"
-            corrected[later.at] = replace(later, is_selector_change=comparison == "same")
+            is_loss = first.source == SPIDER and is_substitute(texts.get(later.text_hash), texts.get(first.text_hash))
+            is_proven = comparison == "identical" or (comparison == "same" and not is_loss)
+            corrected[later.at] = replace(later, is_selector_change=is_proven)
         if is_unverified:
             corrected[earlier.at] = replace(corrected.get(earlier.at, earlier), is_unverified=True)
     return replace(story, fetches=tuple(corrected.values()))
@@ -58,7 +63,7 @@ async def _compare_pages(first: Page | None, second: Page | None, pool: ReaderPo
     if first is None or second is None:
         return "unknown"
     if first.body == second.body:
-        return "same"
+        return "identical"
     before, after = await _read_without_values(first, pool), await _read_without_values(second, pool)
     if before is None or after is None:
         return "unknown"

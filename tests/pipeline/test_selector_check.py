@@ -108,3 +108,10 @@ def test_a_teaser_never_replaces_the_text_that_a_spider_selected(history, is_arc
     history.wait(10_000)
     story = crawl(history, select_all)
     assert (story.body, len(story.fetches)) == (whole.body, 3)
+
+
+def test_a_selector_that_finds_only_a_teaser_on_a_changed_page_keeps_the_text(history):
+    whole = crawl(history, select_all)
+    history.outlet.prints_dates = False  # this changes the page, but not its text
+    story = crawl(history, select_first_paragraph)
+    assert (story.body, len(story.fetches)) == (whole.body, 2)
