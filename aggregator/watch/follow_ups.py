@@ -1,6 +1,5 @@
 """Two lenient rules for the later headlines of an event, where a reader prefers a repeat to a miss."""
 
-import re
 from collections.abc import Iterable, Sequence
 
 from aggregator.happenings.grammar import strip_background
@@ -15,7 +14,6 @@ from aggregator.ranking.wording import has_wording, stems
 MIN_NEW_WORDS = 2
 HEARSAY_LABELS = ("reportedly", "unnamed_source")
 _ABOUT_A_CHILD = ("pregnant", "birth", "miscarriage")
-_AS_WELL = re.compile(r"\b(?:also|both|too|each|sisters|brothers|siblings)\b", re.IGNORECASE)
 
 
 def states_first(story: Story, earlier: Sequence[Story]) -> bool:
@@ -54,7 +52,8 @@ def _is_known_of_partner(kind: str, story: Story, earlier: Sequence[Story]) -> b
     pair = _people_of(kind, _stated_happenings(story))
     if kind not in OF_COUPLES or not _are_named_as_couple(pair, story):
         return False
-    if kind in _ABOUT_A_CHILD and not has_wording(story.title, "one family"):
+    first_name_start = min((name.start for name in title_mentions(story)), default=0)
+    if kind in _ABOUT_A_CHILD and not has_wording(story.title[first_name_start:], "one family"):
         return False  # "NAME and NAME are pregnant" may be two pieces of news
     known_people = (_people_of(kind, _known_happenings(other)) for other in earlier)
     return any(people and people <= pair for people in known_people)
@@ -66,7 +65,7 @@ def _people_of(kind: str, mentions: Iterable[HappeningMention]) -> set[str]:
 
 def _are_named_as_couple(people: set[str], story: Story) -> bool:
     """Return whether these are two people, and the headline doesn't give each of them news of their own."""
-    if len(people) != 2 or _AS_WELL.search(story.title):
+    if len(people) != 2 or has_wording(story.title, "as well"):
         return False
     names = [name for name in title_mentions(story) if name.person in people]
     start = min((name.end for name in names), default=0)

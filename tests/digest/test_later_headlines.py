@@ -46,7 +46,9 @@ def test_negations_and_refusals_are_negative(words):
     assert is_negative(f"{ODALYS.name} {words}")
 
 
-@pytest.mark.parametrize("words", ["cancels tour", "calls off tour", "hits No. 1", "is No 1", "ties the knot"])
+@pytest.mark.parametrize(
+    "words", ["cancels tour", "calls off tour", "hits No. 1", "is No 1", "ties the knot", "can’t wait"]
+)
 def test_cancellations_and_similar_words_are_not_negative(words):
     assert not is_negative(f"{ODALYS.name} {words}")
 
@@ -155,5 +157,5 @@ def test_the_line_passes_to_the_successor_of_a_hidden_lead(index, edition, title
 def test_a_negation_of_the_news_comes_before_a_later_one_of_something_else():
     planned = make_report("quay", "Odalys Merrowick plans a concert")
     taken_back = make_report("port", "Odalys Merrowick will focus on family, not concert", NIGHT)
-    other = make_report("pier", "Fans can't wait for Odalys Merrowick", NIGHT + HOUR)
+    other = make_report("pier", "Fans can't find Odalys Merrowick", NIGHT + HOUR)
     assert choose_later_story(planned, planned.title, [taken_back, other], ZoneInfo("UTC")) == taken_back

@@ -170,6 +170,8 @@ def test_an_upgrade_sends_only_the_follow_ups_that_the_earlier_release_had_not_c
         ("dies at 70", "and {} found dead", True),
         ("is pregnant", "and {} are engaged", True),
         ("is pregnant", "and {} are pregnant", True),
+        ("gives birth", "and {} give birth to baby sons a day apart", True),
+        ("is engaged", "and {} are engaged to their boyfriends", True),
         ("is engaged", "is engaged, and {} is engaged too", True),
         ("is engaged", "is engaged, days after {} got engaged", True),
     ],
