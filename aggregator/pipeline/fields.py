@@ -3,7 +3,6 @@
 import logging
 from collections import deque
 from collections.abc import Iterator, Mapping
-from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
@@ -17,10 +16,12 @@ from aggregator.errors import BadInput
 from aggregator.model import HEADLINE, Story
 from aggregator.pipeline.blame import blame_pipeline
 from aggregator.pipeline.item import Item
+from aggregator.pipeline.raw_values import copy_values
 from aggregator.pipeline.story_edits import EDITABLE_FIELDS, TEXT_FIELDS, edit_story
 from aggregator.pipeline.workers.pool import ReaderPool
 
 log = logging.getLogger(__name__)  # release 0.3 offered this name
+_WAITING_FIELDS = EDITABLE_FIELDS - {"url", "site"}  # before there is a story, these two describe the page
 
 
 class ItemFieldsAdapter(AdapterInterface):
@@ -93,17 +94,22 @@ def _spider_tags(item: Item) -> dict[str, Any]:
 
 
 def _take_edits(item: Item) -> dict[str, Any]:
-    """Return the pending edits of editable fields, and warn of the others. Afterwards no edit is pending any more."""
-    edits = item.state.find_edits()
-    if not edits:
-        return {}
-    editable = EDITABLE_FIELDS if item.story else frozenset()
-    for name in edits.keys() - editable:
-        warn_once(f"a pipeline changed the field {name!r}, which is read-only at that point; see docs/scrapy.md")
+    """Return the pending edits of editable fields, and warn of the others.
+
+    They are then no longer pending. But an edit of a spider's value waits until the page has been read.
+    """
     state = item.state
-    current_values = {name: state.fields.get(name) for name in state.original}
-    state.original = deepcopy(current_values)
-    return {name: value for name, value in edits.items() if name in editable}
+    edits = {}
+    for name, value in state.find_edits().items():
+        if item.story is None and name in _WAITING_FIELDS:
+            continue
+        state.original |= copy_values({name: value})
+        if item.story and name in EDITABLE_FIELDS:
+            edits[name] = value
+        else:
+            warn_once(f"a pipeline changed the field {name!r}, which is read-only at that point; see docs/scrapy.md")
+    state.raw_values |= edits
+    return edits
 
 
 def _edit_story(story: Story, edits: Mapping[str, Any]) -> Story:

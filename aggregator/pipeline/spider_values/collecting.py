@@ -17,7 +17,7 @@ from aggregator.errors import BadInput
 from aggregator.model import FIRST_YEAR, SPIDER, Page, Story
 from aggregator.pipeline.exports import EXPORT_FIELDS
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.raw_values import RAW, encode_raw_value
+from aggregator.pipeline.raw_values import RAW, copy_values, encode_raw_value
 from aggregator.pipeline.story_edits import EDITABLE_FIELDS, edit_story
 from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.text.printable import sanitize
@@ -56,8 +56,10 @@ def collect_values(item: Item, report: Callable[[str], None]) -> Item:
             values |= _to_fields(name, given[name], item.page)
         except ValueError as problem:
             report(f"the spider's value for {name!r} is ignored: {problem}")
-    if item.state.has_raw_values and (raw_values := _find_raw_values(given, values)):
-        values[RAW] = raw_values
+    if item.state.has_raw_values:
+        item.state.raw_values = copy_values(given)
+        if raw_values := _find_raw_values(given, values):
+            values[RAW] = raw_values
     return replace(item, page=replace(item.page, spider_values={**item.page.spider_values, **values}))
 
 
@@ -80,7 +82,7 @@ def _find_raw_values(given: dict[str, Any], checked: dict[str, Any]) -> dict[str
     for name, value in given.items():
         with suppress(ValueError):
             as_json = _to_json_value(value)
-            if not _is_empty(as_json) and value != checked.get(name):
+            if name not in checked or value != checked[name]:
                 raw_values[name] = encode_raw_value(value, as_json)
     return raw_values
 

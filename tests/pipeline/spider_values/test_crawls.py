@@ -73,6 +73,14 @@ class CleanUp:
         return item
 
 
+class CleanUpObjects:
+    def process_item(self, item):
+        item["authors"] = sorted(item["authors"] - {"Staff"})
+        item["body"] = "\n\n".join(item["body"][:3].xpath("string()").getall())
+        item["title"] = item["title"] or "No title"
+        return item
+
+
 class SectionFromEnvironment(ReadStage):
     def process(self, reading):
         return replace(reading.story, section=os.environ["DESK"])
@@ -119,11 +127,23 @@ def test_a_plain_spiders_values_are_stored_and_replayed(project, site):
     assert list(project.stories().values()) == [story]
 
 
-def test_an_older_projects_pipeline_gets_raw_values_and_its_stage_gets_its_environment(project, site, monkeypatch):
+@pytest.mark.parametrize("order", [150, 250])
+def test_an_older_projects_pipeline_gets_the_very_objects_of_its_spider(project, site, order):
+    site.put("/story/bakery", HTML)
+    ending = 'item.update(authors={"Ada", "Staff"}, body=response.css("p"), title="")\n        yield item'
+    spider = OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))).replace("yield item", ending)
+    (project.sites_dir / "old.py").write_text(spider)
+    project.crawl("old", ITEM_PIPELINES=json.dumps(settings.ITEM_PIPELINES | {f"{__name__}.CleanUpObjects": order}))
+    (story,) = project.stories().values()
+    assert (story.title, story.authors, story.body.count("\n\n")) == ("No title", ("Ada",), 2)
+
+
+@pytest.mark.parametrize("order", [150, 250])
+def test_an_older_projects_pipeline_gets_raw_values_and_its_stage_its_environment(project, site, monkeypatch, order):
     site.put("/story/bakery", HTML)
     (project.sites_dir / "old.py").write_text(OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))))
     options = {
-        "ITEM_PIPELINES": json.dumps(settings.ITEM_PIPELINES | {f"{__name__}.CleanUp": 250}),
+        "ITEM_PIPELINES": json.dumps(settings.ITEM_PIPELINES | {f"{__name__}.CleanUp": order}),
         "READ_STAGES": ",".join((*settings.READ_STAGES, f"{__name__}.SectionFromEnvironment")),
     }
     project.crawl("old", **options)
