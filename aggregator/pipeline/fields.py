@@ -16,7 +16,7 @@ from aggregator.errors import BadInput
 from aggregator.model import HEADLINE, Story
 from aggregator.pipeline.blame import blame_pipeline
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.raw_values import copy_values
+from aggregator.pipeline.raw_values import copy_values, is_empty
 from aggregator.pipeline.story_edits import EDITABLE_FIELDS, TEXT_FIELDS, edit_story
 from aggregator.pipeline.workers.pool import ReaderPool
 
@@ -99,17 +99,24 @@ def _take_edits(item: Item) -> dict[str, Any]:
     They are then no longer pending. But an edit of a spider's value waits until the page has been read.
     """
     state = item.state
+    editable = EDITABLE_FIELDS if item.story else _WAITING_FIELDS
     edits = {}
     for name, value in state.find_edits().items():
-        if item.story is None and name in _WAITING_FIELDS:
-            continue
-        state.original |= copy_values({name: value})
-        if item.story and name in EDITABLE_FIELDS:
-            edits[name] = value
-        else:
+        if name not in editable:
             warn_once(f"a pipeline changed the field {name!r}, which is read-only at that point; see docs/scrapy.md")
+        elif not _cleans_up_empty_value(item, name, value):
+            if item.story is None:
+                continue
+            edits[name] = value
+        state.original |= copy_values({name: value})
     state.raw_values |= edits
     return edits
+
+
+def _cleans_up_empty_value(item: Item, name: str, value: Any) -> bool:
+    """Return whether a pipeline has turned a spider's empty value into another, which must erase nothing."""
+    may_be_extracted = item.story is None or bool(getattr(item.story, name))
+    return may_be_extracted and is_empty(item.state.original[name]) and is_empty(value)
 
 
 def _edit_story(story: Story, edits: Mapping[str, Any]) -> Story:

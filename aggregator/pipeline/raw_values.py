@@ -5,6 +5,7 @@ the pipelines get the spider's own objects. For a replay, each value that our ch
 """
 
 from collections.abc import Mapping
+from contextlib import suppress
 from copy import deepcopy
 from datetime import datetime
 from typing import Any
@@ -28,11 +29,20 @@ def read_raw_values(page: Page) -> dict[str, Any]:
 
 
 def copy_values(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a deep copy of an item's fields. A raw value that cannot be copied, such as a selector, is shared."""
-    copies = {}
+    """Return a deep copy of an item's fields. A raw value that has no equal copy, such as a selector, is shared."""
+    copies = dict(values)
     for name, value in values.items():
-        try:
-            copies[name] = deepcopy(value)
-        except TypeError:
-            copies[name] = value
+        with suppress(TypeError):
+            copy = deepcopy(value)
+            if copy == value:
+                copies[name] = copy
     return copies
+
+
+def is_empty(value: Any) -> bool:
+    """Return whether a value is what a selector gives if it finds nothing."""
+    if isinstance(value, str):
+        return not value.strip()
+    if isinstance(value, list):
+        return all(map(is_empty, value))
+    return value is None or value == {}

@@ -17,7 +17,7 @@ from aggregator.errors import BadInput
 from aggregator.model import FIRST_YEAR, SPIDER, Page, Story
 from aggregator.pipeline.exports import EXPORT_FIELDS
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.raw_values import RAW, copy_values, encode_raw_value
+from aggregator.pipeline.raw_values import RAW, copy_values, encode_raw_value, is_empty
 from aggregator.pipeline.story_edits import EDITABLE_FIELDS, edit_story
 from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.text.printable import sanitize
@@ -60,6 +60,9 @@ def collect_values(item: Item, report: Callable[[str], None]) -> Item:
         item.state.raw_values = copy_values(given)
         if raw_values := _find_raw_values(given, values):
             values[RAW] = raw_values
+    else:
+        checked = {name: values[name] for name in given if name in values}
+        item.state.set_unedited(copy_values(checked))  # for a pipeline that comes before Read
     return replace(item, page=replace(item.page, spider_values={**item.page.spider_values, **values}))
 
 
@@ -90,7 +93,7 @@ def _find_raw_values(given: dict[str, Any], checked: dict[str, Any]) -> dict[str
 def _to_fields(name: str, value: Any, page: Page) -> dict[str, Any]:
     """Return the story's fields that a value sets, as JSON values. Raises ValueError, which doesn't quote the page."""
     value = _to_json_value(value)
-    if _is_empty(value):
+    if is_empty(value):
         return {}
     parts = value if isinstance(value, list) else [value]
     if any(isinstance(part, str) and _ELEMENT.fullmatch(part.strip()) for part in parts):
@@ -100,7 +103,7 @@ def _to_fields(name: str, value: Any, page: Page) -> dict[str, Any]:
     if name in ("published", "updated"):
         return _date_fields(name, value, page)
     value = _tidy(name, value, page)
-    if _is_empty(value):
+    if is_empty(value):
         return {}
     blank_story = Story("", page.url, page.url, page.site, page.fetched, page.fetched)
     try:
@@ -120,14 +123,6 @@ def _to_json_value(value: Any) -> Any:
     if len(json.dumps(converted)) > MAX_VALUE_BYTES:
         raise ValueError(f"it has more than {MAX_VALUE_BYTES:,} bytes; select less of the page")
     return converted
-
-
-def _is_empty(value: Any) -> bool:
-    if isinstance(value, str):
-        return not value.strip()
-    if isinstance(value, list):
-        return all(map(_is_empty, value))
-    return value is None or value == {}
 
 
 def _tidy(name: str, value: Any, page: Page) -> Any:

@@ -81,6 +81,13 @@ class CleanUpObjects:
         return item
 
 
+class JoinAndStrip:
+    def process_item(self, item):
+        item["title"] = "".join(item["title"])
+        item["published"] = item["published"].strip()
+        return item
+
+
 class SectionFromEnvironment(ReadStage):
     def process(self, reading):
         return replace(reading.story, section=os.environ["DESK"])
@@ -154,6 +161,20 @@ def test_an_older_projects_pipeline_gets_raw_values_and_its_stage_its_environmen
     rebuilt = f"embedded:{project.folder / 'rebuilt'}"
     project.run("replay", "--all", INDEX=rebuilt, **options)
     assert project.stories(rebuilt) == project.stories()
+
+
+@pytest.mark.parametrize("order", [150, 250])
+@pytest.mark.parametrize("item", ["Item.of(item.page)", "Item.from_response(response)"])
+def test_a_clean_up_of_an_empty_value_erases_nothing_and_an_iterator_is_kept(project, site, item, order):
+    site.put("/story/bakery", HTML)
+    values = 'title=[], authors=map(str.strip, [" Ada "]), published=" 2026-03-04T09:00:00Z "'
+    ending = f"item = {item}; item.update({values}); yield item"
+    spider = OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))).replace("yield item", ending)
+    (project.sites_dir / "old.py").write_text(spider)
+    pipelines = {f"{__name__}.JoinAndStrip": order, f"{__name__}.Early": 260}
+    project.crawl("old", ITEM_PIPELINES=json.dumps(settings.ITEM_PIPELINES | pipelines))
+    (story,) = project.stories().values()
+    assert (story.title, story.authors, story.published.hour) == ("Zora Quill opens a bakery", ("Ada",), 9)
 
 
 def test_a_spider_pipelines_and_a_stage_fill_custom_together(project, site):
