@@ -115,6 +115,12 @@ class CountBylines(ReadStage):
         return replace(reading.story, custom={**reading.story.custom, "bylines": reading.text.count("data-who")})
 
 
+def add_old_spider(project, site, ending="yield item"):
+    site.put("/story/bakery", HTML)
+    spider = OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))).replace("yield item", ending)
+    (project.sites_dir / "old.py").write_text(spider)
+
+
 def add_paper(project, site, code=EDIT_ITEM):
     site.put("/story/bakery", HTML)
     project.add_site("paper", feeds=(site.add_feed("/feed", "/story/bakery"),))
@@ -136,10 +142,8 @@ def test_a_plain_spiders_values_are_stored_and_replayed(project, site):
 
 @pytest.mark.parametrize("order", [150, 250])
 def test_an_older_projects_pipeline_gets_the_very_objects_of_its_spider(project, site, order):
-    site.put("/story/bakery", HTML)
     ending = 'item.update(authors={"Ada", "Staff"}, body=response.css("p"), title="")\n        yield item'
-    spider = OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))).replace("yield item", ending)
-    (project.sites_dir / "old.py").write_text(spider)
+    add_old_spider(project, site, ending)
     project.crawl("old", ITEM_PIPELINES=json.dumps(settings.ITEM_PIPELINES | {f"{__name__}.CleanUpObjects": order}))
     (story,) = project.stories().values()
     assert (story.title, story.authors, story.body.count("\n\n")) == ("No title", ("Ada",), 2)
@@ -147,8 +151,7 @@ def test_an_older_projects_pipeline_gets_the_very_objects_of_its_spider(project,
 
 @pytest.mark.parametrize("order", [150, 250])
 def test_an_older_projects_pipeline_gets_raw_values_and_its_stage_its_environment(project, site, monkeypatch, order):
-    site.put("/story/bakery", HTML)
-    (project.sites_dir / "old.py").write_text(OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))))
+    add_old_spider(project, site)
     options = {
         "ITEM_PIPELINES": json.dumps(settings.ITEM_PIPELINES | {f"{__name__}.CleanUp": order}),
         "READ_STAGES": ",".join((*settings.READ_STAGES, f"{__name__}.SectionFromEnvironment")),
@@ -166,11 +169,9 @@ def test_an_older_projects_pipeline_gets_raw_values_and_its_stage_its_environmen
 @pytest.mark.parametrize("order", [150, 250])
 @pytest.mark.parametrize("item", ["Item.of(item.page)", "Item.from_response(response)"])
 def test_a_clean_up_of_an_empty_value_erases_nothing_and_an_iterator_is_kept(project, site, item, order):
-    site.put("/story/bakery", HTML)
     values = 'title=[], authors=map(str.strip, [" Ada "]), published=" 2026-03-04T09:00:00Z "'
     ending = f"item = {item}; item.update({values}); yield item"
-    spider = OLD_SPIDER.replace("URL", repr(site.url("/story/bakery"))).replace("yield item", ending)
-    (project.sites_dir / "old.py").write_text(spider)
+    add_old_spider(project, site, ending)
     pipelines = {f"{__name__}.JoinAndStrip": order, f"{__name__}.Early": 260}
     project.crawl("old", ITEM_PIPELINES=json.dumps(settings.ITEM_PIPELINES | pipelines))
     (story,) = project.stories().values()
