@@ -1,6 +1,7 @@
 """Compares new stories with the stored ones that they may belong with, and returns their assignments."""
 
 import sys
+import weakref
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
@@ -17,6 +18,7 @@ from aggregator.model import Profile, Story
 from aggregator.store.postings import Postings
 from aggregator.threads.grouper import ThreadChanges, ThreadGrouper
 from aggregator.threads.records import read_pins
+from aggregator.threads.similarity import ThreadStory
 
 
 class LoadedStories:
@@ -31,8 +33,10 @@ class LoadedStories:
         self._pins = read_pins(index)
         self._loaded_ids: set[str] = set()  # of stories, events and threads
         self.added_count = 0  # of the new or changed stories that were assigned
-        by_term = Postings(partial(file.read_postings, window_file.EVENT_TERM), self._load)
-        by_key = Postings(partial(file.read_postings, window_file.THREAD_KEY), self._load)
+        # With a reference cycle, the stories of one turn of a backfill could stay in memory during the next.
+        load = partial(LoadedStories._load, weakref.proxy(self))
+        by_term = Postings(partial(file.read_postings, window_file.EVENT_TERM), load)
+        by_key = Postings(partial(file.read_postings, window_file.THREAD_KEY), load)
         self._duplicates = DuplicateFinder(index.get)
         self._threads = ThreadGrouper(self._pins, by_key, file.read_places)
         self._events = EventGrouper(window=StoryWindow(weights=file.weights, postings=by_term))
@@ -114,7 +118,7 @@ class LoadedStories:
             # Many stories have the same terms, and interning keeps one copy of each in memory.
             for_events.terms = {sys.intern(term): weight for term, weight in for_events.terms.items()}
             self._events.restore(for_events)
-            self._threads.restore(assignment.id, assignment.cluster, thread, for_threads)
+            self._threads.restore(assignment.id, assignment.cluster, thread, _intern_terms(for_threads))
             if assignment.duplicate_of:
                 self._duplicates.add(assignment)
 
@@ -139,6 +143,13 @@ class LoadedStories:
         """Return the ids of a story, its event, its original and its thread, and of its event's pinned thread."""
         pinned_thread = self._pins.get(story.cluster)
         return filter(None, (story.id, story.cluster, story.duplicate_of, thread, pinned_thread))
+
+
+def _intern_terms(story: ThreadStory | None) -> ThreadStory | None:
+    if story is None:
+        return None
+    terms = tuple(map(sys.intern, story.terms))
+    return replace(story, terms=terms)
 
 
 def _window_entry(story: Story) -> ClusterInput:

@@ -18,10 +18,12 @@ class Postings(dict[str, list[Posting]]):
         load_stories: Callable[[Iterable[str]], None] = lambda ids: None,
     ) -> None:
         self._read = read
+        self._shared: dict[Posting, Posting] = {}  # a story is under many keys, which all get the same object
         self.load_stories = load_stories
 
     def __missing__(self, key: str) -> list[Posting]:
-        return self.setdefault(key, self._read(key))
+        self[key] = [self._shared.setdefault(posting, posting) for posting in self._read(key)]
+        return self[key]
 
     def add(self, keys: Iterable[str], posting: Posting) -> None:
         for key in keys:

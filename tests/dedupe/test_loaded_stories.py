@@ -1,7 +1,9 @@
 """Grouping a story loads the threads that it may join, and not all that share a person with it."""
 
+import weakref
 from contextlib import closing
 
+from aggregator.dedupe.loaded_stories import LoadedStories
 from aggregator.dedupe.window_file import WindowFile
 from aggregator.index import open_index
 from aggregator.model import Profile, TaggedPerson
@@ -34,3 +36,16 @@ def test_only_the_best_candidates_are_loaded(tmp_path, monkeypatch):
     with closing(open_index(f"embedded:{tmp_path}")) as index:
         put_and_group(index, [story(101)])
     assert len(loaded) == MAX_CANDIDATES
+
+
+def test_the_stories_are_freed_without_the_garbage_collector(tmp_path, monkeypatch):
+    references, assign = [], LoadedStories.assign
+
+    def record(loaded, stories):
+        references.append(weakref.ref(loaded))
+        return assign(loaded, stories)
+
+    monkeypatch.setattr(LoadedStories, "assign", record)
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        put_and_group(index, [story(1), story(2)])
+        assert [reference() for reference in references] == [None]
