@@ -15,7 +15,7 @@ from aggregator.dedupe.event_corrections import CorrectableIndex
 from aggregator.dedupe.thread_writer import load_thread_story
 from aggregator.dedupe.window_file import CachedStory, WindowFile
 from aggregator.model import Profile, Story
-from aggregator.store.postings import Postings
+from aggregator.store.postings import Postings, share_postings
 from aggregator.threads.grouper import ThreadChanges, ThreadGrouper
 from aggregator.threads.records import read_pins
 from aggregator.threads.similarity import ThreadStory
@@ -35,7 +35,8 @@ class LoadedStories:
         self.added_count = 0  # of the new or changed stories that were assigned
         # With a reference cycle, the stories of one turn of a backfill could stay in memory during the next.
         load = partial(LoadedStories._load, weakref.proxy(self))
-        by_term = Postings(partial(file.read_postings, window_file.EVENT_TERM), load)
+        read_term = partial(file.read_postings, window_file.EVENT_TERM)
+        by_term = Postings(share_postings(read_term), load)
         by_key = Postings(partial(file.read_postings, window_file.THREAD_KEY), load)
         self._duplicates = DuplicateFinder(index.get)
         self._threads = ThreadGrouper(self._pins, by_key, file.read_places)

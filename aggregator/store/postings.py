@@ -18,12 +18,10 @@ class Postings(dict[str, list[Posting]]):
         load_stories: Callable[[Iterable[str]], None] = lambda ids: None,
     ) -> None:
         self._read = read
-        self._shared: dict[Posting, Posting] = {}  # a story is under many keys, which all get the same object
         self.load_stories = load_stories
 
     def __missing__(self, key: str) -> list[Posting]:
-        self[key] = [self._shared.setdefault(posting, posting) for posting in self._read(key)]
-        return self[key]
+        return self.setdefault(key, self._read(key))
 
     def add(self, keys: Iterable[str], posting: Posting) -> None:
         for key in keys:
@@ -34,3 +32,16 @@ class Postings(dict[str, list[Posting]]):
             position = bisect_left(postings, posting)
             if postings[position : position + 1] == [posting]:
                 del postings[position]
+
+
+def share_postings(read: Callable[[str], list[Posting]]) -> Callable[[str], list[Posting]]:
+    """Wrap a function that reads lists, so that all of them have the same object for a story.
+
+    This saves memory if a story is in many of the lists, but makes long lists slower to read.
+    """
+    shared: dict[Posting, Posting] = {}
+
+    def read_shared(key: str) -> list[Posting]:
+        return [shared.setdefault(posting, posting) for posting in read(key)]
+
+    return read_shared
