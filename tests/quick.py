@@ -21,6 +21,7 @@ SKIP_REASON = "opens a socket or starts a process; `make test-all` runs it"
 BLOCKED = {  # audit events, see https://docs.python.org/3/library/audit_events.html
     *("socket.getaddrinfo", "socket.gethostbyname", "subprocess.Popen", "os.exec", "os.fork", "os.forkpty"),
     *("os.posix_spawn", "os.system"),
+    "socket.connect",  # the main job leaves a server running, which would start processes for later tests
 }
 WATCHED = {*BLOCKED, "socket.__new__"}
 NETWORKS = {socket.AF_INET, socket.AF_INET6}
