@@ -20,9 +20,9 @@ def measure_effort(work: Callable[[], object]) -> float:
         sys.settrace(trace)
 
 
-def measure_unit_s() -> float:
+def measure_unit_s(clock: Callable[[], float] = process_time) -> float:
     """Return the CPU seconds that an empty loop with a million iterations currently takes."""
-    return SAMPLE_DIVISOR * _measure_cpu_s(_run_empty_loop)
+    return SAMPLE_DIVISOR * _measure_cpu_s(_run_empty_loop, clock)
 
 
 def _run_empty_loop() -> None:
@@ -30,7 +30,7 @@ def _run_empty_loop() -> None:
         pass
 
 
-def _measure_cpu_s(work: Callable[[], object]) -> float:
-    start = process_time()
+def _measure_cpu_s(work: Callable[[], object], clock: Callable[[], float] = process_time) -> float:
+    start = clock()
     work()
-    return process_time() - start
+    return clock() - start
