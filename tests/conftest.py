@@ -30,6 +30,11 @@ IS_FIRST_PROCESS = os.environ.get("XDG_CACHE_HOME") != str(CACHE)
 os.environ["XDG_CACHE_HOME"] = str(CACHE)
 
 
+def pytest_configure() -> None:
+    """Collect garbage less often, also while the tests are imported."""
+    gc.set_threshold(20_000)
+
+
 def pytest_unconfigure() -> None:
     """Delete the window files of the tests' indexes."""
     if IS_FIRST_PROCESS:
@@ -48,9 +53,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_collection_finish() -> None:
-    """Exclude the collected tests from garbage collection, and collect less often. That saves 5 % of the time."""
+    """Exclude the collected tests from garbage collection."""
     gc.freeze()
-    gc.set_threshold(20_000)
 
 
 @pytest.hookimpl(wrapper=True)

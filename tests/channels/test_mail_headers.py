@@ -37,6 +37,7 @@ def receive(mail: EmailMessage) -> EmailMessage:
 HEADERS = receive(build_email(MESSAGE, SENDER, RECIPIENT)).keys()
 
 
+@pytest.mark.slow
 def test_any_subject_arrives_as_text_and_adds_no_header(rng: random.Random) -> None:
     for _ in range(200):
         subject = "".join(rng.choices(SUBJECT_FRAGMENTS, k=rng.randint(0, 8)))[:200]

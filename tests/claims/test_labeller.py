@@ -130,6 +130,7 @@ def test_no_rumour_or_denied_claim_is_on_the_record() -> None:
     assert [story["title"] for story in unconfirmed if get_label(story["title"], story["text"]) == "on_record"] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     ["‘ ", "said ", "a.", "“no ", "A denies ", "\n", "'s ", "\ud800", "a source of ", "İ, who ", "Rep says no. "],

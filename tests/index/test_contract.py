@@ -227,6 +227,7 @@ def test_retag_skips_stories_that_were_changed_or_deleted_since_they_were_read(i
     assert index.get(["a", "b"]) == (changed, None)
 
 
+@pytest.mark.slow
 def test_a_batch_of_hundreds_is_retagged_completely(index: Index) -> None:
     stored = index.put([make_story(f"s{n}", f"Title {n}", at=n / 1000) for n in range(700)])
     assert index.retag([replace(story, people=(make_person("zora-quill"),)) for story in stored]) == 700

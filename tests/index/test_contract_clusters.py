@@ -159,6 +159,7 @@ def make_stories_by_site(seed: int) -> list[list[Story]]:
     return sites
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_concurrent_writers_produce_one_cluster_per_event(index: Index, address: str, seed: int) -> None:
     def write(stories: list[Story]) -> None:

@@ -150,6 +150,7 @@ def test_a_slightly_edited_original_stays_the_original(index: Index) -> None:
     assert get_original_ids(index, "a", "b") == [None, "a"]
 
 
+@pytest.mark.slow
 @settings(max_examples=12, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(data=st.data())
 def test_the_outcome_does_not_depend_on_the_order_or_the_writer(

@@ -178,6 +178,7 @@ def test_scan_returns_all_matches_oldest_first_and_undated_stories_last(sample_i
     assert garden == sample_index.get(["garden"])[0]
 
 
+@pytest.mark.slow
 def test_a_scan_does_not_see_later_writes(index: Index) -> None:
     index.put([make_story(f"s{n:04}", "Zora", at=n * STEP) for n in range(1100)])
     index.refresh()

@@ -19,6 +19,7 @@ from tests.support.stories import make_page_record, make_person, make_story, mak
 from tests.support.waiting import WAIT_LIMIT_S
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("run", [run_in_threads, run_in_processes])
 def test_concurrent_writers_give_the_same_outcome_as_sequential_ones(index: Index, address: str, run) -> None:
     run(write_stories, address)

@@ -18,6 +18,7 @@ def test_the_shipped_gazetteer_has_no_errors() -> None:
     assert find_problems(load(), TODAY) == ()
 
 
+@pytest.mark.slow
 def test_the_outlines_of_the_shipped_rows_match_their_entries() -> None:
     entries = load().entries
     assert list(iter_outlines(entries)) == list(iter_outlines(dict(entries)))
@@ -80,6 +81,7 @@ def test_a_label_of_the_press_tags_the_person_under_their_own_name(
         assert (person.id, person.name) == (person_id, name)
 
 
+@pytest.mark.slow
 def test_a_users_entry_under_a_persons_earlier_name_extends_that_person(tmp_path: Path) -> None:
     people_file = tmp_path / "people.toml"
     people_file.write_text("[[person]]\nname = 'Octomom'\naliases = ['Zorvane']\n", encoding="utf-8")

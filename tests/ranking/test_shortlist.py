@@ -29,6 +29,7 @@ def index(store, rng):
     return store(*stories)
 
 
+@pytest.mark.slow
 def test_it_has_the_events_that_the_full_ranking_reads(index, rng, monkeypatch):
     for _ in range(40):
         monkeypatch.setattr(shortlist, "FIRST_COUNTED", rng.randint(1, 12))

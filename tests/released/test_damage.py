@@ -38,6 +38,7 @@ def test_the_upgrade_gives_back_a_summary_and_removes_its_mark(history):
     assert history.alerts() == sent
 
 
+@pytest.mark.slow
 def test_a_replay_brings_back_the_lost_stories_without_alerts(history):
     posts = history.outlet.posts
     assert [len(history.stories(post)) for post in posts] == [0, 0, 0, 1, 1, 1]

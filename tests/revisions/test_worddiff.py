@@ -47,6 +47,7 @@ def test_both_texts_can_be_rebuilt_from_the_segments(before: str, after: str) ->
     assert all(segment.text for segment in segments)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after"),
     [

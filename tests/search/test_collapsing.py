@@ -184,6 +184,7 @@ def test_cursors_of_searches_by_story_and_by_event_are_not_interchangeable(event
         event_search.find("boat", Search(limit=2, after=by_event), is_by_event=False)
 
 
+@pytest.mark.slow
 def test_a_cursor_stays_small_however_many_events_were_shown(tmp_path_factory: pytest.TempPathFactory) -> None:
     index = open_index(f"embedded:{tmp_path_factory.mktemp('many')}")
     index.put([make_story(f"s{n:04}", "The boat", at=n / 10) for n in range(2 * MAX_REMEMBERED_EVENTS)])

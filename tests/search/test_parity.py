@@ -180,6 +180,7 @@ def test_both_backends_count_the_same_by_relevance(large_searchers: tuple[Search
     assert bool(embedded.next) == bool(elastic.next)
 
 
+@pytest.mark.slow
 @settings(max_examples=2 * settings.default.max_examples)
 @given(QUERIES)
 def test_no_query_raises_and_the_number_of_hits_equals_the_total(large_index: Index, text: str) -> None:

@@ -49,6 +49,7 @@ def test_an_old_story_of_a_new_site_is_no_update(subscriber: Subscriber) -> None
     assert subscriber.check(NOON + 2 * HOUR).told == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "people", "is_denial", "updates"),
     [

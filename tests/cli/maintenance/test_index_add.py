@@ -15,6 +15,7 @@ FOREIGN_RECORD = (  # with field names that other programs use
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["a.jsonl", "a.json", "a.csv", "a.tsv", "a.xlsx", "a.jsonl.gz", "a.csv.gz"])
 def test_an_export_is_read_back(
     run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch, name: str

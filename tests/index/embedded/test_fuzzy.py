@@ -12,6 +12,7 @@ from aggregator.query.nodes import Fuzzy
 from tests.support.stories import make_story
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("letters", ["abc", "aж1", "𐐨𐐩a"])
 def test_a_fuzzy_word_finds_exactly_the_similar_ones(tmp_path, monkeypatch, letters, rng: random.Random):
     monkeypatch.setattr("aggregator.index.embedded.fuzzy.MIN_STORIES_FOR_PATTERNS", 0)

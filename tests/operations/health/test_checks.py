@@ -38,6 +38,7 @@ def test_healthy_sites_have_no_incident(index: Index) -> None:
     assert load_incidents(index) == ()
 
 
+@pytest.mark.slow
 def test_silence_is_measured_against_the_usual_rate_of_the_site(index: Index) -> None:
     store_aged_stories(index, *(9 * HOUR + 2 * HOUR * n for n in range(300)), site="often")
     store_aged_stories(index, *(9 * HOUR + 4 * DAY * n for n in range(7)), site="seldom")

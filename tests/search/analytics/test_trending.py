@@ -103,6 +103,7 @@ def test_nobody_trends_without_recent_stories(index_with: IndexFactory) -> None:
         assert list_trending_ids(index) == []
 
 
+@pytest.mark.slow
 def test_a_burst_of_hundreds_is_still_distinguished_from_a_larger_one(index_with: IndexFactory) -> None:
     with index_with({"large": (400, 1), "larger": (500, 1), "rest": (10, 280)}) as index:
         assert list_trending_ids(index) == ["larger", "large"]

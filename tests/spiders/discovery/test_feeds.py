@@ -121,6 +121,7 @@ def test_a_document_that_is_not_a_feed_raises_unreadable_source(body: bytes) -> 
         parse_feed(body, URL)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "root"), [("item", "rss"), ("entry", "feed"), ("item", "rdf:RDF")])
 def test_the_number_of_entries_is_limited(kind: str, root: str) -> None:
     link = '<link href="/a{n}"/>' if kind == "entry" else "<link>/a{n}</link>"

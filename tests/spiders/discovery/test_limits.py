@@ -152,6 +152,7 @@ def test_a_sitemap_whose_entries_are_not_closed_keeps_its_first_urls(monkeypatch
     assert "only its first 20 URLs" in message
 
 
+@pytest.mark.slow
 def test_only_the_first_links_of_a_listing_are_read():
     markup = '<a href="/0">x</a>' * 19_999 + '<a href="/1">x</a><a href="/2">x</a>'
     listing, (message,) = parse(listings.parse_listing, markup)
