@@ -30,7 +30,6 @@ def write_random_pages(folder, seed):
     return writer.path.rename(writer.path.with_name("20261122T000000Z-0.warc.gz")), pages
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scan_bytes", [7, 1_000, lookup.SCAN_BYTES])
 def test_each_page_is_found_once_by_its_time(tmp_path, monkeypatch, caplog, scan_bytes):
     monkeypatch.setattr(lookup, "SCAN_BYTES", scan_bytes)

@@ -43,7 +43,6 @@ def find_link(client: TestClient, text: str) -> str:
 IMPORT = (Fetch(after_visit(1), "", source="import"),)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("story", "is_new"),
     [

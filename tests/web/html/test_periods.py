@@ -154,7 +154,6 @@ def make_month() -> Iterator[Story]:
     yield make_report("pier", "prize", PRIZE, 720)
 
 
-@pytest.mark.slow
 def test_a_month_reads_no_more_than_a_day_and_its_filters_stay_exact(
     index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
