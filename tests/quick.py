@@ -42,6 +42,8 @@ class Guard:
         """Called by Python before each of its audited events."""
         if not self.is_active or event not in WATCHED:
             return
+        if event == "socket.connect":
+            args[0].close()  # otherwise a ResourceWarning fails a later test
         if event in BLOCKED or args[1] in NETWORKS:
             self.skip_test()
 
