@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+import pytest
+
 from tests.support.forked import ROOT
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -24,10 +26,11 @@ def test_later_command(tmp_path):
 """
 
 
+@pytest.mark.slow
 def test_a_command_after_the_main_job_is_left_out_and_leaves_no_socket_open(tmp_path):
     file = tmp_path / "test_commands.py"
     file.write_text(TESTS)
-    command = [sys.executable, "-m", "pytest", "-p", "tests.quick", "-c", "pyproject.toml"]
+    command = [sys.executable, "-m", "pytest", "-p", "tests.quick", "-c", "pyproject.toml", "--color=no"]
     command += [f"--confcutdir={tmp_path}", f"--basetemp={tmp_path / 'temporary'}", file]
     result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=WAIT_LIMIT_S)
     assert result.returncode == 0, result.stdout + result.stderr
