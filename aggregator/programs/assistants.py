@@ -47,7 +47,7 @@ class AssistantTools:
         since: str = "",
         until: str = "",
         limit: int = 10,
-        sort: Literal["relevance", "newest"] | None = None,
+        sort: Literal["relevance", "newest", "oldest"] | None = None,
     ) -> dict[str, Any]:
         """Search celebrity news. query: words, "phrases", AND, OR, NOT. celebrity: a name or nickname.
 

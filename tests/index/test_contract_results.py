@@ -1,5 +1,7 @@
 """Result order, paging and highlighting on every backend."""
 
+from random import Random
+
 import pytest
 
 from aggregator.errors import BadInput
@@ -52,6 +54,22 @@ def test_paging_returns_every_story_once_and_in_order(unused_index: Index, searc
         after, pages = response.next, pages + 1
     assert ids == [hit.story.id for hit in single_page.hits]
     assert pages == 4
+
+
+@pytest.mark.parametrize("limit", [1, 4, 50])
+def test_oldest_first_has_undated_stories_last_and_ties_by_id(
+    index: Index, limit: int, rng: Random, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("aggregator.index.embedded.search._SPARE_MATCHES", 2)  # so that requests end among ties
+    times = {f"{rng.choice('05af')}{n}": rng.choice([None, STEP, 2 * STEP, (n + 1) * STEP]) for n in range(40)}
+    index.put([make_story("other", "A day"), *(make_story(id, "Zora", at=at) for id, at in times.items())])
+    index.refresh()
+    pages = [index.search(Search(Words("zora"), "oldest", limit))]
+    while pages[-1].next:
+        pages.append(index.search(Search(Words("zora"), "oldest", limit, pages[-1].next)))
+    expected = sorted(times, key=lambda id: (times[id] is None, times[id], id))
+    assert [hit.story.id for page in pages for hit in page.hits] == expected
+    assert {page.total for page in pages} == {40}
 
 
 def with_paging(search: Search, limit: int, after: str | None = None) -> Search:

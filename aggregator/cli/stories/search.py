@@ -76,7 +76,7 @@ def search_stories(
     since: Since = None,
     until: Until = None,
     sort: Annotated[
-        Literal["relevance", "newest"] | None,
+        Literal["relevance", "newest", "oldest"] | None,
         typer.Option(
             help="Sort order. The default is relevance if there is a query, and otherwise newest. A table on a "
             "terminal is also sorted by relevance if you give --celebrity or --about."
@@ -86,7 +86,8 @@ def search_stories(
         bool, typer.Option("--facets", help="Also count the matches by celebrity, site, author and other fields.")
     ] = False,
     over: Annotated[
-        Unit | None, typer.Option("--over", help="Count the matches per hour, day or week instead of listing them.")
+        Unit | None,
+        typer.Option("--over", help="Count the matches per hour, day, week or month instead of listing them."),
     ] = None,
     output_format: Annotated[SearchFormat, typer.Option("--format", "-f", help="Output format.")] = "table",
     limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Stories per page.")] = 10,

@@ -22,7 +22,7 @@ class SearchTimelineParams(SearchParams, PeriodParams, extra="forbid"):
 
 @router.get("/search", responses=documented("search", 404), summary="Search the stories")
 def search_stories(params: Annotated[ApiSearchParams, Query()], context: CurrentContext) -> StoryPage:
-    """A page of stories, by relevance or newest first. Paging neither repeats nor skips a story while new ones arrive.
+    """A page of stories, by relevance or by date. Paging neither repeats nor skips a story while new ones arrive.
 
     Each event is represented by one story, ranked by its best match, with the number of its stories and sites.
     `stories=true` and `q=cluster:ID` return every story. The total and the facets count stories.
