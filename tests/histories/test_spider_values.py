@@ -169,6 +169,18 @@ def test_two_posts_at_one_url_stay_apart_if_the_spider_gives_them_one_date(histo
     history.replay()
 
 
+def test_an_update_with_a_new_date_is_a_revision_if_the_spider_gives_the_first_time(history):
+    def set_time(item, response):
+        item["published"] = START - timedelta(minutes=7)
+
+    post = history.outlet.publish()
+    crawl(history, set_time)
+    history.outlet.redate(post)
+    post.title = f"{PEOPLE[0]} in hospital after a fall"
+    post.paragraphs.insert(0, f"{PEOPLE[0]} was taken to hospital tonight, and will have an operation, her agent said.")
+    assert [(story.title, story.revision) for story in crawl(history, set_time)] == [(post.title, 2)]
+
+
 def test_an_unlisted_post_whose_day_only_the_spider_finds_is_a_second_story(history, monkeypatch):
     history.outlet.prints_dates = False
     post = history.outlet.publish()
