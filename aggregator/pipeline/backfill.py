@@ -106,6 +106,8 @@ def find_outcome(record: PageRecord | None) -> BackfillOutcome:
     """Return what became of a page, given its record. For "stored" and "too_old", `record.published` is its date."""
     if record and record.is_history and record.rejection and record.rejection.reason in _FAILURES:
         return "failed"  # a headline or the first pages may be stored
+    if record and record.is_history and record.story and record.last_failure:
+        return "failed"  # when it was fetched again
     if record and record.story:
         return "stored" if record.published else "undated"
     if record is None or record.outcome is None or record.outcome in _FAILURES:

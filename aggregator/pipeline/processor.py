@@ -102,7 +102,8 @@ class ItemProcessor(ItemPipelineManager):
         report = self._get_run().counts_for(self.crawler.spidercls.name).backfill
         if report is None:
             return item
-        return replace(item, page=replace(item.page, is_backfill=True, not_before=report.since))
+        not_before = None if item.record.story else report.since  # a selector may correct the date of a stored story
+        return replace(item, page=replace(item.page, is_backfill=True, not_before=not_before))
 
     def _count_page_of_plain_spider(self, item: Item) -> None:
         """Count the page as discovered and fetched. A `NewsSpider` and a replay count their pages themselves."""

@@ -76,6 +76,8 @@ def _store_absences(index: Index, site: str, absences: Mapping[str, Iterable[Abs
 def _add_absences(record: PageRecord, absences: Iterable[Absence]) -> PageRecord:
     """Return the record with these absences. If they do not yet prove a removal, the page becomes due once more."""
     updated = replace(record, absences=merge_absences(record.absences, absences))
+    if record.is_history:  # a crawl that finds the page again would make it news
+        return updated
     has_no_recheck = record.dead is None and record.next_due is None and record.checked is not None
     if has_no_recheck and removal_time(updated.absences, last_seen=None) is None:
         return replace(updated, next_due=updated.absences[-1].at + CONFIRMATION_DELAY)

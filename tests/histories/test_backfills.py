@@ -139,10 +139,11 @@ def test_history_with_the_text_of_a_stored_story_does_not_replace_it(history, ou
     assert sorted(story.is_history for story in history.stories()) == [False, True]
 
 
-def test_refetch_days_leaves_history_out(history, outlet):
+def test_refetch_days_leaves_history_out_and_says_so(history, outlet, caplog):
     outlet.publish_earlier(20)
     recent = outlet.publish_earlier(1)
     backfill(history)
     with Run(history.config) as run:
         records = find_pages_to_refetch(run, "quay", 1)
     assert [record.published for record in records.values()] == [recent.published]
+    assert "leaves out 1 story of history" in caplog.text

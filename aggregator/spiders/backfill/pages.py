@@ -15,11 +15,13 @@ from aggregator.model import PageRecord
 from aggregator.operations.backfill_report import BackfillReport
 from aggregator.pipeline.backfill import needs_fetch
 from aggregator.pipeline.run import Run
+from aggregator.spiders.backfill.periods import is_plainly_older
 from aggregator.spiders.backfill.tally import FINAL_FAILURES, Tally, find_failure
 from aggregator.spiders.backfill.turn_taker import BackfillStopped, TurnTaker
 from aggregator.spiders.discovery.links import Link
 from aggregator.spiders.discovery.recorder import DiscoveredStory, LinkRecorder
 from aggregator.spiders.discovery.site import Site
+from aggregator.spiders.support.refetching import should_refetch
 from aggregator.text.page_numbers import may_continue
 from aggregator.text.urls import canonical, story_id
 
@@ -48,6 +50,8 @@ class BackfillPages:
         self._run = run
         self._send = send
         self._since = report.since
+        self._refetch_days: float = getattr(spider, "refetch_days", 0.0)
+        self._began = report.began
         self._tally = Tally(report)
         self._failed_earlier: dict[str, DiscoveredStory] = {}  # by canonical URL
         self._failures: dict[str, str] = {}  # the reason for each page of the current batch that has failed
@@ -70,12 +74,15 @@ class BackfillPages:
         return records
 
     async def retry_failed(self) -> None:
-        """Try the pages again that earlier runs could not fetch, first those that have failed least often."""
+        """Try the pages again that earlier runs could not fetch, first those that have failed least often.
+
+        With `refetch_days`, the stored stories that no list has any longer come before them.
+        """
+        links = await asyncio.to_thread(self._find_unlisted) if self._refetch_days else []
+        await self._fetch_again(links)
         stories = sorted(self._failed_earlier.values(), key=lambda story: story.record.failures)
-        size = self._spider.config.max_stories_per_crawl
         with suppress(_SiteFailing):  # the lists are read to their end, and the rest counts as failed
-            for start in range(0, len(stories), size):
-                await self.fetch([story.link for story in stories[start : start + size]], retries=True)
+            await self._fetch_again([story.link for story in stories])
 
     def count_untried(self) -> None:
         """Count the failures of earlier runs that this one has not got to."""
@@ -86,8 +93,28 @@ class BackfillPages:
         """Note that a page could not be fetched, without making it due for the ordinary crawls."""
         self._failures[record.url] = reason
         if record.is_history and reason not in NOT_SENT:
-            failed = replace(record, failures=record.failures + 1, last_failure=reason, outcome=None)
+            outcome = record.outcome if record.story else None
+            failed = replace(record, failures=record.failures + 1, last_failure=reason, outcome=outcome)
             await self._run.write_record(replace(failed, checked=datetime.now(UTC)))
+
+    async def _fetch_again(self, links: Sequence[Link]) -> None:
+        size = self._spider.config.max_stories_per_crawl
+        for start in range(0, len(links), size):
+            await self.fetch(links[start : start + size], retries=True)
+
+    def _find_unlisted(self) -> list[Link]:
+        """Return the links of the stories that `refetch_days` asks for, and that this run has not counted."""
+        records = (record for record in self._run.index.scan_pages(self._spider.name) if record not in self._tally)
+        return [Link(record.url) for record in records if record.story and self._needs_refetch(record)]
+
+    def _needs_refetch(self, record: PageRecord) -> bool:
+        """Return whether `refetch_days` asks for a page of the period that this run has not fetched."""
+        if not self._refetch_days or is_plainly_older(record.published, self._since):
+            return False
+        if record.published is None and not record.is_history:  # a backfill would end the rechecks of undated news
+            return False
+        is_from_earlier_run = record.checked is not None and record.checked < self._began
+        return is_from_earlier_run and should_refetch(record, self._refetch_days, self._began)
 
     async def _look_up(self, links: dict[str, Link]) -> dict[str, DiscoveredStory]:
         """Return each link with its record, which is made up if the page log has none. Both are by canonical URL."""
@@ -113,7 +140,7 @@ class BackfillPages:
         record = story.record
         if record in self._tally:
             return False
-        if not needs_fetch(record, self._since):
+        if not needs_fetch(record, self._since) and not self._needs_refetch(record):
             self._tally.add(record)
             self._counts.discovered += 1
             self._counts.not_due += 1
