@@ -152,6 +152,12 @@ class TakedownRequested(Drop):
     kind = "story"
 
 
+class MovedAfterTakedown(TakedownRequested):
+    """A story that was taken down with `aggregator forget`, at a new URL. Another story may still get that URL."""
+
+    reason = "forgotten_moved"
+
+
 class TooOld(Drop):
     """A story that `crawl --since` fetched, and that is dated before the day of that command."""
 

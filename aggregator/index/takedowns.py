@@ -4,12 +4,14 @@ import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from hashlib import sha256
 from typing import Self
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.model import Page, Story, from_dict, to_dict
 from aggregator.store.entries import StoreEntry, update_entry
+from aggregator.text.url_paths import page_slug
 from aggregator.text.urls import BadUrl, canonical, story_id
 
 KIND = "forgotten"  # of the entries in the key-value store
@@ -17,6 +19,7 @@ REFRESH_S = 30.0  # how often a running crawl reloads the takedowns
 MAX_URLS = 12  # of one story; an entry holds 64 KB, and a URL has up to 4,096 characters
 MAX_FETCHES = 200
 MAX_IDS = 50
+MAX_CHECKSUMS = 60
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +54,7 @@ class Takedown:
     """The takedown of one story or site.
 
     what: the canonical URL of the story, or the name of the site. also: other URLs of the story.
-    shared: its URLs that other stories have had too.
+    shared: its URLs that other stories have had too. checksums: recognise it at a new URL; see `post_checksums`.
     at, by, reason: when it was taken down, by whom, and why.
     lifted, lifted_by, lifted_why: the same for undoing it. `lifted` is None while the takedown is in force.
     """
@@ -66,6 +69,7 @@ class Takedown:
     lifted_by: str = ""
     lifted_why: str = ""
     shared: SharedUrls | None = field(default=None, kw_only=True)
+    checksums: tuple[str, ...] = field(default=(), kw_only=True)
 
     @property
     def key(self) -> str:
@@ -92,6 +96,7 @@ class TakedownCache:
         self._keys: frozenset[str] = frozenset()
         self._given_urls: frozenset[str] = frozenset()
         self._shared: list[SharedUrls] = []
+        self._times_by_checksum: dict[str, datetime] = {}
         self._takedowns: tuple[Takedown, ...] = ()
         self.load()
         self._initial_keys = self._keys
@@ -104,6 +109,7 @@ class TakedownCache:
         self._keys = frozenset(key for takedown in takedowns for key in takedown.keys)
         self._given_urls = frozenset(takedown.what for takedown in takedowns if not takedown.is_site)
         self._shared = [takedown.shared for takedown in takedowns if takedown.shared]
+        self._times_by_checksum = {checksum: takedown.at for takedown in takedowns for checksum in takedown.checksums}
 
     @property
     def is_stale(self) -> bool:
@@ -136,8 +142,30 @@ class TakedownCache:
             return True
         return self.has(story.site, story.canonical_url) or self._has_fetch(story.canonical_url, story.fetched)
 
+    def has_moved(self, story: Story) -> bool:
+        """Whether a story had been taken down before it was fetched, whatever its URL was then."""
+        if not self._times_by_checksum:
+            return False
+        matches = post_checksums(story) & self._times_by_checksum.keys()
+        return any(self._times_by_checksum[checksum] <= story.fetched for checksum in matches)
+
     def _has_fetch(self, url: str, fetched: datetime) -> bool:
         return any(shared.covers(url, fetched) for shared in self._shared)
+
+
+def post_checksums(story: Story) -> set[str]:
+    """Return checksums of which two stories share one only if they are the same post. They reveal none of its text.
+
+    Site, headline and text are not enough, because an outlet may print one notice many times. So each checksum also
+    covers the slug and the day, or the time of publication.
+    """
+    if not story.body:
+        return set()
+    day = story.published.date() if story.published else None
+    clues = [f"{page_slug(story.canonical_url)} {day}"]
+    if story.published and story.published_precision == "minute":
+        clues.append(str(story.published.timestamp()))
+    return {sha256(f"{story.site} {story.text_hash} {clue}".encode()).hexdigest()[:32] for clue in clues}
 
 
 def load_takedowns(index: Index) -> tuple[Takedown, ...]:

@@ -105,6 +105,8 @@ class RunPages:
         story = clamp_future_date(item.read, item.record)
         story = with_custom(story, story.custom)  # a `Stage` may have put anything there
         self.gate.check_story(story)
+        if not item.record.story:  # a takedown leaves the duplicates that are already stored
+            self.gate.check_new_story(story)
         for url in (story.url, page_url(record_origin(story, item.page))):
             if not self._run.signals.allows(url, SEARCH):  # not even as a headline from another host's feed
                 raise SearchRefused(f"{url}: the site's robots.txt has search=no")
@@ -138,7 +140,7 @@ class RunPages:
 
     async def drop_item(self, item: Item, drop: Drop) -> None:
         """Record the drop in the page log, and note if it means that a stored story is missing."""
-        if isinstance(drop, TakedownRequested):  # nothing else about the page may be kept
+        if drop.reason == TakedownRequested.reason:  # nothing else about a blocked URL may be kept
             item = replace(item, record=PageRecord(item.record.url, item.record.site, item.record.first_seen))
         absence = detect_absence(item.page, drop)
         had_story = item.record.story or isinstance(drop, Gone)  # only the URL of a story gives `Gone`

@@ -47,6 +47,17 @@ def identifies_page(path: str) -> bool:
     return any(_is_headline(name) or re.search(r"\d", name) for name in names)
 
 
+def page_slug(canonical_url: str) -> str:
+    """Return the last segment of a story's URL, which is the same in all sections of a site.
+
+    It includes the query if the path alone doesn't identify the story.
+    """
+    path, _, query = canonical_url.partition("?")
+    url = path if identifies_page(path) else f"{path}?{query}"
+    _, _, slug = url.rpartition("/")
+    return slug.casefold()
+
+
 def are_different_stories(path: str, other: str) -> bool:
     """Whether two paths belong to different stories.
 

@@ -2,21 +2,25 @@
 
 import shutil
 from contextlib import nullcontext
+from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
 
 from aggregator.archive import runs
-from aggregator.index.takedowns import Takedown, lift_takedown
+from aggregator.index.takedowns import Takedown, lift_takedown, post_checksums
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.target import unblock_pages
 from aggregator.pipeline.imports import import_files
 from aggregator.pipeline.reprocess.replay import replay
+from aggregator.text.url_paths import page_slug
 from aggregator.text.urls import canonical
 from tests.support import inline_crawl
 from tests.support.backends import temporary_server_index
+from tests.support.backfilled_pages import backfill_outlet
 from tests.support.changing_outlet import HOME, ChangingOutlet
 from tests.support.history import open_history
+from tests.support.stories import make_story
 
 NAMES = ("Odessa Quill", "Barnaby Thorne", "Ines Calloway")
 
@@ -167,3 +171,60 @@ def test_a_takedown_by_a_new_url_removes_the_story_when_a_crawl_sees_the_move(hi
     replay(history.config, runs.list_files(history.config.archive_dir, runs.DONE))
     assert stored_posts(history) == set(others)
     assert take_down_url(history, moved.urls[-1]).pages == 0
+
+
+def take_down_and_move(history, slug=""):
+    (post,) = play(history, "")
+    for _ in range(2):  # the second try finds no story
+        take_down_url(history, post.urls[0])
+    history.outlet.move(post, f"{HOME}/stars/{slug or page_slug(canonical(post.urls[0]))}/")
+    return post
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("slug", "prints_dates"), [("", True), ("", False), ("a-quite-different-slug", True)])
+def test_a_backfill_keeps_a_story_out_that_has_moved_since_its_takedown(history, slug, prints_dates):
+    history.outlet.prints_dates = prints_dates
+    post = take_down_and_move(history, slug)
+    history.wait(30 * 24 * 60)
+    backfill_outlet(history.config, history.outlet, post.published.replace(year=2000))
+    assert not history.stories()
+    assert not [page for path in runs.walk_files(history.config.archive_dir) for page in runs.read_pages(path)]
+
+
+@pytest.mark.slow
+def test_another_story_may_take_the_new_url_of_a_story_that_was_taken_down(history):
+    post = take_down_and_move(history)
+    crawl(history)
+    assert not history.stories()
+    successor = history.outlet.reuse_url(post, NAMES[1])
+    crawl(history)
+    assert stored_posts(history) == {successor}
+
+
+@pytest.mark.slow
+def test_a_lifted_takedown_lets_its_story_in_at_the_new_url(history):
+    post = take_down_and_move(history)
+    crawl(history)
+    unblock_pages(history.index, lift_takedown(history.index, canonical(post.urls[0]), datetime.now(UTC), "editor", ""))
+    crawl(history)
+    assert stored_posts(history) == {post}
+
+
+def test_stories_share_a_checksum_only_with_the_same_site_text_and_day(rng):
+    def draw():
+        return replace(
+            make_story(),
+            body="She has opened a bakery.",
+            site=rng.choice("ab"),
+            text_hash=rng.choice("ab"),
+            canonical_url=f"{HOME}/{rng.choice('ab')}/news-of-the-day-{rng.choice('ab')}",
+            published=datetime(2026, 3, rng.choice((1, 2)), rng.choice((8, 9)), tzinfo=UTC),
+            published_precision="minute",
+        )
+
+    for _ in range(200):
+        one, other = draw(), draw()
+        is_alike = len({(story.site, story.text_hash, story.published.day) for story in (one, other)}) == 1
+        has_clue = one.published == other.published or one.canonical_url[-1] == other.canonical_url[-1]
+        assert bool(post_checksums(one) & post_checksums(other)) == (is_alike and has_clue)

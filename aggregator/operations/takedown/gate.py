@@ -8,7 +8,7 @@ from pathlib import Path
 
 from aggregator.archive.removal import remove_pages
 from aggregator.archive.runs import ArchivedPage
-from aggregator.drops import TakedownRequested
+from aggregator.drops import MovedAfterTakedown, TakedownRequested
 from aggregator.errors import ArchiveFull, IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.index.takedowns import TakedownCache, page_urls
@@ -42,6 +42,11 @@ class TakedownGate:
         if self.takedowns.has_story(story):
             self.mark_rejected(story.canonical_url, story.fetched)
             raise _drop(story.url)
+
+    def check_new_story(self, story: Story) -> None:
+        """Drop the first story of a URL if it was taken down at another one. Raises MovedAfterTakedown."""
+        if self.takedowns.has_moved(story):
+            raise MovedAfterTakedown(f"{story.url} was taken down at another URL; see `aggregator forget --list`")
 
     def mark_rejected(self, url: str, fetched: datetime | None = None) -> None:
         """Remember the canonical URL of a dropped page, so that it is removed from the archive.
