@@ -32,7 +32,7 @@ from aggregator.report.sections import (
 )
 from aggregator.report.subjects import Topic, find_printed_title, find_topic
 from aggregator.revisions.marks import story_marks
-from aggregator.search.analytics.timeline import Unit, count_over_time
+from aggregator.search.analytics.timeline import Unit, choose_chart_unit, count_over_time
 from aggregator.search.lookup import NEAREST, resolve_names
 from aggregator.search.sites import find_outlet_names
 from aggregator.text.days import Clock
@@ -47,7 +47,7 @@ MAX_STATEMENTS = 10
 STATEMENT_CANDIDATES = 60  # the newest stories with one; many repeat each other
 MAX_LISTED_STORIES = 5_000  # of one person; a sheet can hold 65,530 links
 STORIES_PER_PAGE = 500
-MAX_DAILY_PERIOD = timedelta(days=366)  # a longer one is charted by week
+MAX_DAILY_PERIOD = timedelta(days=366)  # the timeline of a longer one has weeks
 EVERYTHING = Everything()
 _HAS_STATEMENT = any_of((Exact("is", "allegation"), Exact("is", "denied")))
 
@@ -105,13 +105,15 @@ def build_report(
         raise BadInput(f"a report is about 1 to {MAX_PEOPLE} people, titles or groups, not {len(subjects)}")
     current = close_period(period, clock)
     unit: Unit = "day" if current.end - current.start <= MAX_DAILY_PERIOD else "week"
+    chart_unit = choose_chart_unit(_to_query(current), clock.now)
     outlet = cache(site_name or partial(_find_outlet_name, index))
-    builder = _SectionBuilder(index, clock, current, unit, query, lambda site: sanitize(outlet(site)))
+    builder = _SectionBuilder(index, clock, current, unit, chart_unit, query, lambda site: sanitize(outlet(site)))
     sections = [builder.build(subject, with_stories) for subject in subjects.values()]
     total = sum(section.totals.stories for section in sections) or 1
     shared = tuple(replace(section, share=round(section.totals.stories / total, 3)) for section in sections)
     previous = previous_period(current)
-    return CoverageReport(current, previous, str(clock.zone), unit, shared, _was_collected(index, previous))
+    has_comparison = _was_collected(index, previous)
+    return CoverageReport(current, previous, str(clock.zone), unit, shared, has_comparison, chart_unit=chart_unit)
 
 
 def _was_collected(index: Index, period: ReportPeriod) -> bool:
@@ -170,6 +172,7 @@ class _SectionBuilder:
     clock: Clock
     period: ReportPeriod
     unit: Unit
+    chart_unit: Unit
     query: Node
     outlet: Callable[[str], str]
 
@@ -182,13 +185,15 @@ class _SectionBuilder:
         statements = self.index.search(Search(all_of(about, headlined, _HAS_STATEMENT), "newest", STATEMENT_CANDIDATES))
         own_statements = [hit for hit in statements.hits if subject.heads(hit.story)]
         authors = self.index.top_values(stories, "author", MAX_COUNTS)
+        units = {self.unit, self.chart_unit}
+        counts = {unit: count_over_time(self.index, stories, self.clock, unit, between) for unit in units}
         return PersonCoverage(
             id=subject.id,
             name=subject.name,
             totals=self._count(named, self.period),
             previous_totals=self._count(named, previous_period(self.period)),
             share=0.0,
-            timeline=count_over_time(self.index, stories, self.clock, self.unit, between),
+            timeline=counts[self.unit],
             threads=tuple(self._threads(about, stories, subject.ids)),
             events=tuple(
                 sorted(self._events(stories, headlined, subject.ids), key=lambda event: event.at, reverse=True)
@@ -201,6 +206,7 @@ class _SectionBuilder:
             story_list=tuple(self._list_stories(stories, headlined, subject)) if with_stories else (),
             kind=subject.kind,
             query=subject.text,
+            chart=counts[self.chart_unit],
         )
 
     def _count(self, named: Node, period: ReportPeriod) -> CoverageTotals:

@@ -10,6 +10,7 @@ from jinja2 import Environment, PackageLoader, select_autoescape
 
 from aggregator.model import to_dict
 from aggregator.report.sections import CoverageReport
+from aggregator.search.analytics.timeline import label_period
 from aggregator.text.counts import pluralize, sparkline
 from aggregator.text.templates import make_environment
 
@@ -67,6 +68,7 @@ def _environment() -> Environment:
         keep_trailing_newline=True,
     )
     environment.filters |= {
+        "bar_label": label_period,
         "day": lambda moment: f"{moment.day} {moment:%b %Y}",
         "stories": lambda count: pluralize(count, "story", "stories"),
         "sparkline": lambda counts: sparkline(counts) if len(counts) <= MAX_SPARKLINE_CHARS else "",

@@ -114,7 +114,7 @@ class PersonCoverage:
     """The section of one person, title, group or search.
 
     share: their stories divided by the sum over all people of the report, 0..1.
-    timeline: the stories of each day or week.
+    timeline: the stories of each day or week. chart: the same by the report's `chart_unit`.
     statements: the newest; statement_stories says how many stories have one.
     note: how the stories were found, unless by a known person's tag. A name that is not in the gazetteer is its own id.
     story_list: the stories, newest first, if they were asked for.
@@ -137,6 +137,7 @@ class PersonCoverage:
     story_list: tuple[ReportStory, ...] = ()
     kind: SubjectKind = "person"
     query: str = ""
+    chart: tuple[Period, ...] = ()
 
     @property
     def other_events(self) -> tuple[ReportHeadline, ...]:
@@ -146,13 +147,14 @@ class PersonCoverage:
 
     @property
     def has_chart(self) -> bool:
-        return is_worth_charting(self.timeline)
+        return is_worth_charting(self.chart)
 
 
 @dataclass(frozen=True, slots=True)
 class CoverageReport:
-    """previous_period: what it is compared with. unit: of the timelines. timezone: its name.
+    """previous_period: what it is compared with. unit: of the timelines. chart_unit: of the charts.
 
+    timezone: its name.
     has_comparison: False if too little of the previous period was collected, so that its totals mean nothing.
     query: a further condition for all stories, as it was typed; empty if there is none. condition: the same in words.
     """
@@ -165,6 +167,7 @@ class CoverageReport:
     has_comparison: bool = True
     query: str = ""
     condition: str = ""
+    chart_unit: Unit = "day"
 
     @property
     def is_empty(self) -> bool:

@@ -15,7 +15,7 @@ def report_workbook(report: CoverageReport) -> bytes:
     """An XLSX file with a sheet for each part of the report. Times are in the report's zone."""
     sheets = {
         "Summary": _summary(report),
-        f"By {report.unit}": _timeline(report),
+        f"By {report.unit}": _timeline(report, "timeline", report.unit),
         "Threads": _headlines(report, "threads"),
         "Events": _headlines(report, "events"),
         "Outlets": _counts(report, "outlets", "outlet"),
@@ -24,10 +24,12 @@ def report_workbook(report: CoverageReport) -> bytes:
     }
     if any(person.story_list for person in report.people):
         sheets["Stories"] = _stories(report)
+    chart_sheet = f"By {report.chart_unit}"
+    sheets.setdefault(chart_sheet, _timeline(report, "chart", report.chart_unit))
     tables = {name: list(rows) for name, rows in sheets.items()}
     widths = {name: _column_widths(rows) for name, rows in tables.items()}
     has_chart = any(person.has_chart for person in report.people)
-    chart = Chart(f"Stories by {report.unit}", data=f"By {report.unit}", sheet="Summary") if has_chart else None
+    chart = Chart(f"Stories by {report.chart_unit}", data=chart_sheet, sheet="Summary") if has_chart else None
     return build_sheets(tables, widths, has_filters=True, chart=chart)[0]
 
 
@@ -56,9 +58,9 @@ def _summary(report: CoverageReport) -> Rows:
         )
 
 
-def _timeline(report: CoverageReport) -> Rows:
-    yield (report.unit, *(person.name for person in report.people))
-    for periods in zip(*(person.timeline for person in report.people), strict=True):
+def _timeline(report: CoverageReport, field: str, unit: str) -> Rows:
+    yield (unit, *(person.name for person in report.people))
+    for periods in zip(*(getattr(person, field) for person in report.people), strict=True):
         yield (periods[0].start.date(), *(period.stories for period in periods))
 
 

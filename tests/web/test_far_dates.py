@@ -18,6 +18,9 @@ PATHS = (
     "/search?q=date:{}",
     "/api/v1/search/timeline?q=bakery&since={}",
     "/api/v1/search/timeline?q=bakery&until={}",
+    "/api/v1/search/timeline?q=since:{}&unit=month",
+    "/api/v1/search/timeline?q=until:{}&unit=month",
+    "/report?q=bakery+date:{}",
     f"/api/v1/celebrities/{ODALYS.id}/with?since={{}}",
     f"/api/v1/celebrities/{ODALYS.id}/with?until={{}}",
 )

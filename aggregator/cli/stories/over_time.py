@@ -1,13 +1,13 @@
-"""`aggregator search --over`: the number of matching stories per hour, day or week."""
+"""`aggregator search --over`: the number of matching stories per hour, day, week or month."""
 
 from collections.abc import Iterator, Sequence
 from math import ceil
 
 from aggregator.cli.terminal.formatting import format_time
-from aggregator.cli.terminal.output import print_lines, write_stdout
-from aggregator.index import Index
+from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
+from aggregator.index import Index, Search
 from aggregator.query.nodes import Between, Node
-from aggregator.search.analytics.timeline import Period, Unit, count_over_time
+from aggregator.search.analytics.timeline import Period, Unit, choose_counted_range, count_over_time
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
@@ -23,8 +23,11 @@ def print_histogram(
     output_format: str,
     stand_ins: Sequence[str] = (),
 ) -> None:
-    """Print the count for each period, oldest first. Raises BadInput if there are too many periods."""
-    periods = count_over_time(index, query, clock, unit, date_range, stand_ins)
+    """Print the count for each period, oldest first. Raises BadInput if *date_range* has too many periods."""
+    counted = choose_counted_range(index, Search(query, stand_ins=tuple(stand_ins)), clock, unit, query, date_range)
+    periods = count_over_time(index, query, clock, unit, counted.between, stand_ins)
+    for note in counted.notes:
+        print_message(f"note: {note}")
     if output_format == "table":
         print_lines(_bar_chart(periods, unit, clock))
     elif output_format == "csv":

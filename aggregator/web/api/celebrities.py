@@ -78,7 +78,7 @@ def get_celebrity(slug: Slug, context: CurrentContext) -> CelebrityProfile:
     return build_profile(context, context.person(slug))
 
 
-@router.get("/{slug}/timeline", responses=documented("timeline", 404), summary="Their stories by hour, day or week")
+@router.get("/{slug}/timeline", responses=documented("timeline", 404), summary="Their stories over time")
 def get_celebrity_timeline(slug: Slug, context: CurrentContext, params: Annotated[TimelineParams, Query()]) -> Timeline:
     """The default range is the last 48 hours, 30 days or 26 weeks. The default time zone is the server's TIMEZONE."""
     return build_timeline(context, context.person_query(context.person(slug)), params, params)

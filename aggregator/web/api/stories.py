@@ -35,12 +35,13 @@ def search_stories(params: Annotated[ApiSearchParams, Query()], context: Current
 
 @router.get("/search/timeline", responses=documented("timeline", 404), summary="A search over time")
 def get_search_timeline(params: Annotated[SearchTimelineParams, Query()], context: CurrentContext) -> Timeline:
-    """The number of matching stories by hour, day or week, without duplicates.
+    """The number of matching stories by hour, day, week or month, without duplicates.
 
-    The default range is the last 48 hours, 30 days or 26 weeks. The default time zone is the server's TIMEZONE.
+    The range is the period that `q`, `since` and `until` name, or else the last 48 hours, 30 days, 26 weeks or
+    12 months. The default time zone is the server's TIMEZONE.
     """
     result = run_search(params, context, limit=0, highlighted=False, is_by_event=False)
-    return build_timeline(context, result.search.query, params, params, result.search.stand_ins)
+    return build_timeline(context, result.search.query, params, params, result.search.stand_ins, result.parsed)
 
 
 @router.get("/stories/{key}", responses=documented("story", 404), summary="One story with its revisions")

@@ -15,6 +15,7 @@ from aggregator.report import CoverageReport, build_report, parse_report_period,
 from aggregator.report.building import EVERYTHING, MAX_PEOPLE, ReportSubject, find_subjects
 from aggregator.report.rendering import report_query
 from aggregator.report.subjects import find_printed_title, find_topic, query_topic
+from aggregator.report.typed_periods import take_typed_period
 from aggregator.search.lookup import resolve_names
 from aggregator.service.context import AppContext
 from aggregator.watch.descriptions import describe_query
@@ -77,10 +78,10 @@ def report_download(params: Annotated[ReportParams, Query()], context: CurrentCo
 def _build(params: ReportParams, context: AppContext, *, with_stories: bool = False) -> CoverageReport:
     clock = context.now()
     words = (params.preset,) if params.preset else (params.period, params.since, params.until)
-    period = parse_report_period(clock, *words)
+    dates = parse_report_period(clock, *words) if any(words) else None
     people = _find_subjects(params.celebrity, context)
-    index, query = context.index, params.q.strip()
-    parser = watch_parser(context)
+    index, parser = context.index, watch_parser(context)
+    query, period = take_typed_period(params.q.strip(), dates, parser.lookup, clock)
     condition = parser.parse(query).node if query else EVERYTHING
     if query and not people:
         people = [query_topic(query, condition, list(people_in_query(condition)), context.gazetteer)]
@@ -89,7 +90,7 @@ def _build(params: ReportParams, context: AppContext, *, with_stories: bool = Fa
         index,
         context.gazetteer,
         people,
-        period,
+        period or parse_report_period(clock),
         clock,
         condition,
         site_name=context.site_name,

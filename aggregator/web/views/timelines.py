@@ -6,8 +6,9 @@ from zoneinfo import ZoneInfo
 from pydantic import BaseModel, Field
 
 from aggregator.errors import BadInput
+from aggregator.index import Search
 from aggregator.query.nodes import Node
-from aggregator.search.analytics.timeline import Period, Unit, count_over_time
+from aggregator.search.analytics.timeline import EVER, Period, Unit, choose_counted_range, count_over_time
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.requests.parameters import TimeRangeParams
@@ -22,20 +23,34 @@ class PeriodParams(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class Timeline:
-    """Story counts over time. A day starts at midnight in `timezone`, and a week on Monday."""
+    """Story counts over time. A day starts at midnight in `timezone`, and a week on Monday.
+
+    notes: sentences that say if a part of the period is not counted.
+    """
 
     unit: Unit
     timezone: str
     periods: tuple[Period, ...]
+    notes: tuple[str, ...] = ()
 
 
 def build_timeline(
-    context: AppContext, query: Node, time: TimeRangeParams, periods: PeriodParams, stand_ins: tuple[str, ...] = ()
+    context: AppContext,
+    query: Node,
+    time: TimeRangeParams,
+    periods: PeriodParams,
+    stand_ins: tuple[str, ...] = (),
+    typed: Node = EVER,
 ) -> Timeline:
-    """The number of matching stories in each period of the time range. Raises BadInput."""
+    """The number of matching stories in each period of the time range. Raises BadInput.
+
+    typed: the parsed words of the search, which may name a period too.
+    """
     clock = _in_timezone(context.now(), periods.timezone)
-    counts = count_over_time(context.index, query, clock, periods.unit, time.between(clock), stand_ins)
-    return Timeline(periods.unit, str(clock.zone), counts)
+    search = Search(query, stand_ins=stand_ins)
+    counted = choose_counted_range(context.index, search, clock, periods.unit, typed, time.between(clock))
+    counts = count_over_time(context.index, query, clock, periods.unit, counted.between, stand_ins)
+    return Timeline(periods.unit, str(clock.zone), counts, counted.notes)
 
 
 def _in_timezone(clock: Clock, timezone: str | None) -> Clock:

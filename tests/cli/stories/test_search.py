@@ -64,6 +64,14 @@ def test_one_story_per_event_is_shown_with_a_count_of_other_outlets(run: CliRunn
     assert "    score " in explanation
 
 
+def test_counts_over_time_cover_a_typed_period(run: CliRunner, populated_dir: Path) -> None:
+    arguments = ["search", "since:2025-01", "until:2026-11", "--celebrity", "The Merrow", "-f", "jsonl", "--over"]
+    assert run(*arguments, "month").records[0]["start"] == "2025-01-01T00:00:00+00:00"
+    days = run(*arguments, "day")
+    assert len(days.records) == 400
+    assert "Only the latest 400 days" in days.stderr
+
+
 def test_the_stories_of_a_search_are_counted_over_time(run: CliRunner, populated_dir: Path) -> None:
     arguments = ["search", "--celebrity", "The Merrow", "--since", "2026-11-19", "--until", "2026-11-20", "--over"]
     assert run(*arguments, "day").stdout.splitlines() == ["2026-11-19      0", f"2026-11-20      2 {'█' * 40}"]
