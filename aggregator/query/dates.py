@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from luqum import tree
 
 from aggregator.query.nodes import Between
-from aggregator.text.days import parse_iso_datetime
+from aggregator.text.days import find_current_end, parse_iso_datetime
 
 _Period = tuple[datetime, datetime]  # [start, end)
 TimeParser = Callable[[str], _Period | None]  # parses times in words, in the user's time zone
@@ -17,6 +17,11 @@ _RELATIVE_TIME = re.compile(r"now(?:(?P<sign>[+-])(?P<count>\d{1,5})(?P<unit>[mh
 _UNITS = {"m": timedelta(minutes=1), "h": timedelta(hours=1), "d": timedelta(days=1), "w": timedelta(weeks=1)}
 _INSTANT = timedelta(microseconds=1)
 _OPEN = "*"
+_VALUE = r'"[^"]+"|[^\s()"]+'
+_TWO_LIMITS = re.compile(
+    rf"(?<![^\s(])since:(?P<low>{_VALUE}) +(?:AND +)?until:(?P<high>{_VALUE})",
+    re.IGNORECASE,
+)
 
 
 def parse_date_range(item: tree.Item, parse_time: TimeParser | None) -> Between | None:
@@ -34,6 +39,18 @@ def parse_date_range(item: tree.Item, parse_time: TimeParser | None) -> Between 
     return None
 
 
+def join_current_limits(text: str, parse_time: TimeParser | None) -> str:
+    """Rewrite `since:… until:…` as one range, if it has begun and its end alone would mean an earlier time."""
+
+    def join(match: re.Match[str]) -> str:
+        low, high = match["low"].strip('"'), match["high"].strip('"')
+        if parse_time is None or find_current_end(low, high, parse_time) is None:
+            return match[0]
+        return f'published:["{low}" TO "{high}"]'
+
+    return _TWO_LIMITS.sub(join, text)
+
+
 def _parse_bounds(
     low: str, high: str, parse_time: TimeParser | None, includes_low: bool = True, includes_high: bool = True
 ) -> Between | None:
@@ -43,7 +60,9 @@ def _parse_bounds(
         if period is None:
             return None
         start = period[0] if includes_low else period[1]
-    if high != _OPEN:
+    if parse_time and includes_high:
+        end = find_current_end(low, high, parse_time)
+    if high != _OPEN and end is None:
         period = _parse_period(high, parse_time)
         if period is None:
             return None

@@ -10,7 +10,7 @@ from luqum import tree
 from luqum.exceptions import ParseError
 
 from aggregator.query.analysis import split_words, stems, words
-from aggregator.query.dates import parse_date_range
+from aggregator.query.dates import join_current_limits, parse_date_range
 from aggregator.query.field_gaps import close_name_gaps, close_time_gaps
 from aggregator.query.fields import (
     FIELDS,
@@ -79,7 +79,7 @@ def parse(text: str, lookup: Lookup | None = None) -> ParsedQuery:
         notes.append(f"The query is cut after {MAX_QUERY_CHARS:,} characters.")
     notes += note_foreign_syntax(text[:MAX_QUERY_CHARS])
     joined = close_name_gaps(close_time_gaps(text[:MAX_QUERY_CHARS].translate(QUOTES)), lookup)
-    normalized = normalize_query(joined)
+    normalized = normalize_query(join_current_limits(joined, lookup.when))
     try:
         node = builder.build(group_names(normalized, lookup))
         has_operators = _has_operators(normalized)

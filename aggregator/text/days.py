@@ -1,17 +1,20 @@
 """Parses the dates and times that users type, in their time zone."""
 
 import re
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 from typing import Self
 from zoneinfo import ZoneInfo
 
 from aggregator.errors import BadInput
-from aggregator.text.periods import parse_period
+from aggregator.text.named_times import IN_OPTION
+from aggregator.text.periods import is_time_expression, parse_period
 
 # Times beyond these may overflow when days are added. As the ends of a range, they are moved here.
 EARLIEST = datetime(1000, 1, 1, tzinfo=UTC)
 LATEST = datetime(9000, 1, 1, tzinfo=UTC)
+_MAX_ACROSS_YEARS = timedelta(days=320)  # since 20 November until 5 November is a mistake, and not nearly a year
 _AMBIGUOUS_DATE = re.compile(r"\s*(0?[1-9]|1[0-2])([/-])(0?[1-9]|1[0-2])(?:\2(?:20)?(\d\d)\b.*)?", re.DOTALL)
 _ISO_TIME = re.compile(r"\dT\d\d:")  # on a page, its midnight means "no time"; a user or a link means that moment
 _ELAPSED_TIME = re.compile(r"(?:\b|\d)(?:min(?:ute)?s?|h(?:ou)?rs?|h)\b", re.IGNORECASE)  # "3 hours ago", "last 24h"
@@ -109,6 +112,24 @@ class Clock:
             return start.astimezone(UTC), end.astimezone(UTC)
         except OverflowError:
             return _calendar_end(start)
+
+
+def find_current_end(
+    since: str, until: str, when: Callable[[str], tuple[datetime, datetime] | None]
+) -> datetime | None:
+    """Return the end of a range that has begun, if *until* alone would mean a time before it. Otherwise None.
+
+    when: parses a time, like `Clock.period`.
+    """
+    words = " ".join(f"{since} to {until}".lower().split())
+    if not is_time_expression(words, IN_OPTION):
+        return None
+    first, last, whole = when(since), when(until), when(words)
+    if not first or not whole or whole[0] != first[0] or (last and last[1] > first[0]):
+        return None
+    start, end = whole
+    crosses_years = (start + timedelta(days=1)).year < (end - timedelta(days=1)).year  # in any time zone
+    return None if crosses_years and end - start > _MAX_ACROSS_YEARS else end
 
 
 def _calendar_end(moment: datetime) -> tuple[datetime, datetime]:

@@ -127,7 +127,7 @@ def _weekend(_: re.Match[str], now: datetime) -> Period:
 def _named_months(match: re.Match[str], now: datetime) -> Period:
     """A month, a quarter or a season. Without a year it is the latest that has started.
 
-    "Last may" is over, and "this may" is in the current year.
+    "Last may" is over, and "this may" is in the current year. In January and February, "this winter" has begun.
     """
     name, year = match["span"], match.groupdict().get("year")
     if name[1:].isdigit():
@@ -138,6 +138,8 @@ def _named_months(match: re.Match[str], now: datetime) -> Period:
         month, count = _month_number(name), 1
     first_month = int(year or now.year) * 12 + month - 1
     first_word = match[0].split()[0]
+    if first_word == "this" and now < _month_period(first_month - 12, count)[1]:
+        first_month -= 12
     while True:
         start, end = _month_period(first_month, count)
         must_be_past = end if first_word == "last" else start
@@ -156,11 +158,9 @@ def _numbered_month(match: re.Match[str], _: datetime) -> Period:
 
 def _numbered_week(match: re.Match[str], now: datetime) -> Period:
     """A week by its number in ISO 8601. Without a year it is the latest one that has started."""
-    week, year = int(match["week"]), int(match["year"] or now.year)
-    monday = date.fromisocalendar(year, week, 1)
-    if not match["year"] and monday > now.date():
-        monday = date.fromisocalendar(year - 1, week, 1)
-    return day_period(monday, 7)
+    week, today = int(match["week"]), now.isocalendar()
+    latest_year = today.year if week <= today.week else today.year - 1
+    return day_period(date.fromisocalendar(int(match["year"] or latest_year), week, 1), 7)
 
 
 def _date(match: re.Match[str], now: datetime) -> Period:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import lru_cache, partial
@@ -18,6 +19,7 @@ from aggregator.text.named_times import (
 )
 
 MAX_CHARS = 60
+_YEAR = timedelta(days=366)
 _THIRDS = {"early": 0, "beginning": 0, "start": 0, "mid": 1, "middle": 1, "late": 2, "end": 2}
 _HOURS = {"midnight": 0, "noon": 12, "midday": 12}
 _CLOCK = (
@@ -104,12 +106,35 @@ def _parse_ends(first: str, last: str) -> tuple[TimeExpression, TimeExpression] 
 
 
 def _range(first: TimeExpression, last: TimeExpression, now: datetime) -> Period:
+    """A range that has begun is the current one, although its end alone would mean an earlier week, month or year."""
     start, _ = first.resolve(now)
+    if start <= now and not _ends_after(last, start, now) and (next_end := _find_next_end(last, now, start + _YEAR)):
+        return start, next_end
     _, end = last.resolve(now)
     for days_earlier in (0, 7, 365):  # "from friday to monday", "from 28 december to 3 january"
         if start - timedelta(days=days_earlier) < end:
             return start - timedelta(days=days_earlier), end
     raise ValueError("it ends before it starts")
+
+
+def _ends_after(expression: TimeExpression, start: datetime, now: datetime) -> bool:
+    try:
+        return expression.resolve(now)[1] > start
+    except ValueError:  # last year had no 29 February
+        return False
+
+
+def _find_next_end(expression: TimeExpression, now: datetime, limit: datetime) -> datetime | None:
+    """The end of a recurring time when it next comes, before *limit*. "Yesterday" and a past year never come."""
+    _, midnight = day_period(now.date())
+    while midnight < limit:
+        next_midnight = midnight + timedelta(days=1)
+        with suppress(ValueError):
+            start, end = expression.resolve(midnight)
+            if midnight <= start < next_midnight and end != midnight:
+                return end
+        midnight = next_midnight
+    return None
 
 
 def _union(first: TimeExpression, last: TimeExpression, now: datetime) -> Period:
