@@ -8,4 +8,5 @@ class AllKpop(NewsSpider):
 
     name = "allkpop"
     feeds = ("https://www.allkpop.com/rss_xml/lab.php",)
+    scope = ("allkpop.com",)  # "lab" is no section
     country = "KR"

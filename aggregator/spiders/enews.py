@@ -8,3 +8,4 @@ class ENews(NewsSpider):
 
     name = "enews"
     feeds = ("https://www.eonline.com/syndication/feeds/rssfeeds/topstories.xml",)
+    deny = (r"^https?://[^/]+/(?:ap|ar|au|br|ca|co|de|fr|mx|uk|ve)/",)  # its other editions
