@@ -1,6 +1,7 @@
 """A web server on loopback that serves the pages that a test adds to it."""
 
 import threading
+import time
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from hashlib import sha256
@@ -40,6 +41,7 @@ class MockSite:
         self.request_headers: dict[str, dict[str, str]] = {}
         self.stories_released = threading.Event()
         self.stories_released.set()
+        self.request_times_s: list[float] = []
         site = self
 
         class Handler(BaseHTTPRequestHandler):
@@ -48,6 +50,7 @@ class MockSite:
                 is_unchanged = response.has_validators and response.etag == self.headers.get("If-None-Match")
                 status = 304 if is_unchanged else response.status
                 site.requests.append((self.path, status))
+                site.request_times_s.append(time.monotonic())
                 site.authorizations[self.path] = self.headers.get("Authorization")
                 site.request_headers[self.path] = dict(self.headers)
                 if self.path.startswith("/story/"):
