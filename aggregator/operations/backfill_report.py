@@ -17,6 +17,7 @@ POSITION_STORIES = 9  # the median date of so many is the position, so that a pi
 MIN_MEASURED_SPAN = timedelta(days=2)  # less says nothing about the time that the rest will take
 RETRY_ADVICE = "the same command tries again"
 SOURCE_ADVICE = "if the site has an archive, add its URL to `sitemaps` or `listings` in the spec"
+SCOPE_ADVICE = "add the section's own page to `listings` in the spec, or set `scope` to take the whole outlet"
 
 
 @dataclass(slots=True)
@@ -34,6 +35,11 @@ class BackfillReport:
     list_ends: how each feed or listing ended that doesn't reach the day, by the URL of its last page.
     stopped: why the work ended early; empty if it didn't. skipped: why it was not begun.
     is_worth_retry: something failed for a reason that may pass. is_running: the site is being worked on.
+    is_waiting: the site waits until one of the others is done.
+    galleries: links in sitemaps that were skipped, because their URLs are those of galleries.
+    in_scope, out_of_scope: the other links in sitemaps, of any age.
+    lacks_sections: the URLs of most of the site's own stories name none of its sections.
+    is_covered_by_feeds: the feeds alone have reached the day without a gap.
     """
 
     since: datetime
@@ -54,6 +60,12 @@ class BackfillReport:
     skipped: str = ""
     is_worth_retry: bool = False
     is_running: bool = False
+    is_waiting: bool = False
+    galleries: int = 0
+    in_scope: int = 0
+    out_of_scope: int = 0
+    lacks_sections: bool = False
+    is_covered_by_feeds: bool = False
     _last_dates: deque[datetime] = field(default_factory=lambda: deque(maxlen=POSITION_STORIES))
     _measured_from: tuple[datetime, datetime] | None = None  # the newest position so far, and when that was
 
@@ -77,6 +89,11 @@ class BackfillReport:
         return distance < (self._find_usual_silence() if self.has_older else timedelta(days=1))
 
     @property
+    def covers_period(self) -> bool:
+        """Whether the listed stories go back to the day without a gap."""
+        return self.has_reached_day and not self._find_gaps(self.since.date())
+
+    @property
     def back_to(self) -> date | None:
         """The day that the backfill got to. Before its end, single stories may be older."""
         reached = self.position if self.stopped else self.oldest
@@ -91,10 +108,16 @@ class BackfillReport:
             return ""
         if self.is_worth_retry:
             return f"some of the site's lists or pages could not be read; {RETRY_ADVICE}"
+        if self.lacks_sections:
+            return f"the URLs of its stories name no section, so a sitemap can't show which are its own; {SCOPE_ADVICE}"
         if self.unread_lists or self.quarantined or self.failed.total() > self.days.total():
             return "some of the site's lists or pages could not be read"
         if self.undated > self.days.total():
             return "most of its stories have no date, so it is unknown how far back they go"
+        if self.unchecked:
+            return "some links were not checked; the same command checks further ones"
+        if self.out_of_scope and not self.in_scope:
+            return "no URL in the sitemaps is in the site's scope; check its `scope`, `sections`, `allow` and `deny`"
         if self.has_older:
             return f"the site lists older pages, but no further story of that time; {SOURCE_ADVICE}"
         return f"no feed, sitemap or listing that was found goes further back; {SOURCE_ADVICE}"
@@ -102,15 +125,25 @@ class BackfillReport:
     @property
     def gaps(self) -> list[tuple[date, date]]:
         """The first and the last day of each unusually long time without a story, from `back_to` until today."""
-        today = self.began.astimezone(self.since.tzinfo).date()
-        days = sorted(day for day in {*self.days, today} if day >= (self.back_to or today))
-        limit, one_day = self._find_usual_silence(), timedelta(days=1)
-        return [(first + one_day, last - one_day) for first, last in pairwise(days) if last - first > limit]
+        return self._find_gaps(self.back_to) if self.back_to else []
+
+    @property
+    def why_incomplete(self) -> str:
+        """All reasons why stories may be missing, or an empty string."""
+        counts = (
+            (len(self.gaps), "gap has no story", "gaps have no story"),
+            (len(self.unread_lists), "list was not read whole", "lists were not read whole"),
+            (self.failed.total(), "page failed", "pages failed"),
+            (self.quarantined, "page is in quarantine", "pages are in quarantine"),
+            (self.unchecked, "link was not checked", "links were not checked"),
+        )
+        reasons = [pluralize(count, singular, plural) for count, singular, plural in counts if count]
+        return "; ".join(filter(None, (*reasons, self.why_short)))
 
     @property
     def needs_attention(self) -> bool:
         """Whether the command should be repeated."""
-        return bool(self.stopped or self.unchecked or self.is_worth_retry)
+        return bool(self.stopped or self.is_worth_retry or (self.unchecked and not self.is_covered_by_feeds))
 
     @property
     def done_share(self) -> float | None:
@@ -131,11 +164,11 @@ class BackfillReport:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the report for `--format json`."""
-        doubts = (self.why_short, self.failed, self.quarantined, self.unchecked, self.unread_lists, self.gaps)
         return {
             "since": self.since.date().isoformat(),
             "back_to": self.back_to.isoformat() if self.back_to else None,
-            "is_complete": not any(doubts),
+            "is_complete": not self.why_incomplete,
+            "why_incomplete": self.why_incomplete,
             "why_short": self.why_short,
             "stories": self.days.total(),
             "months": dict(Counter(f"{day:%Y-%m}" for day in sorted(self.days.elements()))),
@@ -146,6 +179,7 @@ class BackfillReport:
             "quarantined": self.quarantined,
             "failed": dict(self.failed),
             "unchecked": self.unchecked,
+            "galleries": self.galleries,
             "unread_lists": self.unread_lists,
             "list_ends": self.list_ends,
         }
@@ -175,10 +209,18 @@ class BackfillReport:
         if self.unchecked:
             links = pluralize(self.unchecked, "link was", "links were")
             yield f"{links} not followed, because those before were all too old; the same command checks further ones"
+        if self.galleries:
+            yield pluralize(self.galleries, "link was skipped as a gallery", "links were skipped as galleries")
         if self.dropped:
             yield f"{pluralize(self.dropped, 'listed page')} gave no story; `aggregator story URL` says why for a page"
         if self.quarantined:
             yield f"{self.quarantined} in quarantine; see `aggregator quarantine list`"
+
+    def _find_gaps(self, start: date) -> list[tuple[date, date]]:
+        today = self.began.astimezone(self.since.tzinfo).date()
+        days = sorted(day for day in {*self.days, today} if day >= start)
+        limit, one_day = self._find_usual_silence(), timedelta(days=1)
+        return [(first + one_day, last - one_day) for first, last in pairwise(days) if last - first > limit]
 
     def _find_usual_silence(self) -> timedelta:
         """Return how long the site may well have published nothing."""

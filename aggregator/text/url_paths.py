@@ -9,6 +9,7 @@ from aggregator.text.wordlists import read_sections
 WORDS = {
     kind: frozenset(words) for kind, words in read_sections(Path(__file__).parent / "data" / "url_words.txt").items()
 }
+_NO_STORY_FOLDERS = WORDS["listing_folders"] | WORDS["gallery_folders"]
 _WORD = re.compile(r"[^\W_]+")
 _ID = re.compile(r".*\d{5,}.*|[0-9a-f-]{20,}")
 _DATE_IN_PATH = re.compile(r"/(?:19|20)\d\d(?:[/-]\d\d?){1,2}(?:/|$)")  # "/2026/11/", "/2026-11-20/"
@@ -84,12 +85,17 @@ def is_listing(path: str) -> bool:
     if not segments or _FILE_EXTENSION.search(path):
         return True
     last = segments[-1].partition(".")[0]
-    if WORDS["listing_folders"] & {*segments[:-1], last} or WORDS["topic_folders"] & {*segments[-2:-1], last}:
+    if _NO_STORY_FOLDERS & {*segments[:-1], last} or WORDS["topic_folders"] & {*segments[-2:-1], last}:
         return True
     is_dated = bool(_DATE_IN_PATH.search(path))
     if _DATE_SEGMENT.fullmatch(last):  # the archive of a month or day, unless a headline precedes it
         return is_dated and not any(map(_is_headline, segments))
     return not is_dated and WORDS["sections"].issuperset(_WORD.findall(last))
+
+
+def is_gallery(path: str) -> bool:
+    """Whether a path is that of a page in a folder of galleries, such as "/photos/"."""
+    return not WORDS["gallery_folders"].isdisjoint(_segments(path)[:-1]) and not _FILE_EXTENSION.search(path)
 
 
 def has_story_id(query: str) -> bool:

@@ -15,6 +15,7 @@ from aggregator.text.url_paths import (
     are_different_stories,
     has_story_id,
     identifies_page,
+    is_gallery,
     is_listing,
     is_shop,
     is_story,
@@ -147,6 +148,14 @@ def is_listing_like(url: str) -> bool:
     if is_shop(parts.hostname or ""):
         return True
     return is_listing(parts.path) and not (parts.path == "/" and has_story_id(parts.query))
+
+
+def is_gallery_like(url: str) -> bool:
+    """Whether a URL `is_listing_like` because it is a gallery's."""
+    try:
+        return is_gallery(urlsplit(canonical(url)).path)
+    except BadUrl:
+        return False
 
 
 def _resolve(base: str, link: str) -> str:

@@ -101,6 +101,7 @@ class Backfill:
         apis = [source for source in guesses if wordpress.POSTS_ROUTE in source.url]
         if not has_reached_day:
             has_reached_day = await self._walk(apis, is_guess=True)
+        self.report.is_covered_by_feeds = self.report.covers_period
         if is_outlet:
             await self._add_named_sitemaps()
         await self._sitemaps.walk()
@@ -127,8 +128,7 @@ class Backfill:
     async def _fill_gaps(self, guesses: Iterable[Source], *, needs_listing: bool) -> None:
         """Try further sources while a part of the period has no stories. needs_listing: try the home page anyway."""
         for source in guesses:
-            has_gap = self.report.gaps or not self.report.has_reached_day
-            if not has_gap and not (needs_listing and source.kind == "listing"):
+            if self.report.covers_period and not (needs_listing and source.kind == "listing"):
                 continue
             if source.kind == "sitemap":
                 self._sitemaps.add(source, is_guess=True)

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from statistics import mean
 from typing import TypeVar
 
 from scrapy.http import Response
@@ -21,12 +22,14 @@ from aggregator.spiders.discovery.fetcher import SourcePoll
 from aggregator.spiders.discovery.links import Link
 from aggregator.spiders.discovery.polling import SourcePoller
 from aggregator.spiders.discovery.reader import content_type
+from aggregator.spiders.discovery.scope import Scope
 from aggregator.spiders.discovery.site import Site, Source
-from aggregator.text.urls import is_listing_like, story_id
+from aggregator.text.urls import canonical, is_gallery_like, is_listing_like, story_id
 
 T = TypeVar("T")
 MAX_LISTS = 50_000  # of one site; a sitemap for each day of thirty years makes 11,000
 MAX_FAILURES_IN_A_ROW = 10  # of lists, for reasons that usually pass
+LINKS_AT_ONCE = 500  # few enough for the cache of `canonical`, which each filter calls
 
 
 class ListFailed(AggregatorError):
@@ -59,6 +62,8 @@ class ListReader:
         self._turns = turns
         self._report = report
         self._failures_in_a_row = 0
+        self._feed_urls: list[str] = []  # of the stories on the first pages of the spec's feeds
+        self._galleries: set[int] = set()  # the hashes of their URLs
 
     async def read_feed(self, url: str) -> ListPage:
         """Read a page of a feed, or of WordPress's list of posts."""
@@ -67,7 +72,10 @@ class ListReader:
         self._spider.detect_move(url, response.url, links)
         resolved = self._spider.resolve_feed_links(links)
         self.has_other_outlets |= any(link.is_external or link.source_home for link in resolved)
+        if Source("feed", url) in self._spider.sources:
+            self._feed_urls += (link.url for link in resolved)
         declared = feeds.next_page_url(response.body, response.url)
+        declared = declared or feeds.previous_archive_url(response.body, response.url)
         guess = wordpress.older_page_url(response.body, response.url) if links else None
         return ListPage(response.url, resolved, declared or guess, is_next_a_guess=not declared)
 
@@ -84,13 +92,24 @@ class ListReader:
         """Read a sitemap, or an index of sitemaps."""
         limit = max(self._spider.config.download_maxsize, sitemaps.MAX_BYTES)
         response = await self._download(url, limit)
-        sitemap = await self._parse(partial(sitemaps.parse_sitemap, max_links=sitemaps.MAX_PAGES), response, limit)
+        parser = partial(sitemaps.parse_sitemap, max_links=sitemaps.MAX_PAGES, as_listed=True)
+        sitemap = await self._parse(parser, response, limit)
         self._spider.detect_move(url, response.url, sitemap.links)
         return sitemap
 
     async def select_stories(self, links: Sequence[Link], source: Source) -> list[Link]:
         """Return the links that lead to this site's stories, and are not plainly older than the day."""
-        return await asyncio.to_thread(self._select_stories, links, source)  # 50,000 links take seconds
+        stories = []
+        for start in range(0, len(links), LINKS_AT_ONCE):  # 50,000 links take seconds
+            stories += await asyncio.to_thread(self._select_stories, links[start : start + LINKS_AT_ONCE], source)
+        return stories
+
+    def measure_share_without_section(self, source: Source) -> float:
+        """Return the share of the feeds' own stories that *source* would not give, because they name no section."""
+        scope = self.poller.scope_for(source)
+        if scope is None or scope.sections is None or not self._feed_urls:
+            return 0.0
+        return mean(url not in scope for url in self._feed_urls)
 
     def report_failure(self, url: str, failure: ListFailed, *, is_guess: bool) -> None:
         """Note that stories may be missing, because a list could not be read. is_guess: it need not exist."""
@@ -103,20 +122,36 @@ class ListReader:
     def _select_stories(self, links: Sequence[Link], source: Source) -> list[Link]:
         scope = self.poller.scope_for(source, is_successor=source == self.poller.previous.successor)
         source_id = story_id(source.url)[:8]
+        galleries = [link for link in links if is_gallery_like(link.url)]
+        self._count_galleries(self._keep_own(galleries, source, scope), source)
+        if source.kind == "sitemap":
+            links = [link for link in links if not is_listing_like(link.url)]
+        own_links = self._keep_own(links, source, scope)
+        self._counts.rejected += len(links) - len(own_links)
+        if source.kind == "sitemap":
+            self._report.in_scope += len(own_links)
+            self._report.out_of_scope += len(links) - len(own_links)
         stories = []
-        for link in links:
-            if source.kind == "sitemap" and is_listing_like(link.url):
-                continue
-            is_in_scope = scope is None or link.url in scope
-            if not (is_in_scope and self._spider.accepts(link) and is_in_section(link.url, source.section)):
-                self._counts.rejected += 1
-            elif is_plainly_older(estimate_story_date(link), self._report.since):
+        for link in own_links:
+            if is_plainly_older(estimate_story_date(link), self._report.since):
                 self._report.has_older = True
             elif link.headline:
                 stories.append(replace(link, headline=replace(link.headline, source=source_id)))
             else:
                 stories.append(link)
         return stories
+
+    def _keep_own(self, links: Sequence[Link], source: Source, scope: Scope | None) -> list[Link]:
+        in_scope = (link for link in links if scope is None or link.url in scope)
+        return [link for link in in_scope if self._spider.accepts(link) and is_in_section(link.url, source.section)]
+
+    def _count_galleries(self, links: Sequence[Link], source: Source) -> None:
+        """Count each gallery of the period that a sitemap lists, unless it was fetched because a feed lists it."""
+        recent = (link for link in links if not is_plainly_older(estimate_story_date(link), self._report.since))
+        new_hashes = {hash(canonical(link.url)) for link in recent} - self._galleries
+        self._galleries |= new_hashes
+        if source.kind == "sitemap":
+            self._report.galleries += len(new_hashes)
 
     async def _download(self, url: str, max_bytes: int | None = None, accept: str = "") -> Response:
         if self._counts.sources >= MAX_LISTS:

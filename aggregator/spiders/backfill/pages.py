@@ -84,6 +84,10 @@ class BackfillPages:
         with suppress(_SiteFailing):  # the lists are read to their end, and the rest counts as failed
             await self._fetch_again([story.link for story in stories])
 
+    def has_counted(self, link: Link) -> bool:
+        """Return whether the report has a link's page."""
+        return self._tally.has_url(canonical(link.url))
+
     def count_untried(self) -> None:
         """Count the failures of earlier runs that this one has not got to."""
         for story in self._failed_earlier.values():

@@ -6,14 +6,17 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import pairwise
-from urllib.parse import urlsplit
+from urllib.parse import parse_qsl, urlsplit
 
 from aggregator.spiders.discovery.links import Link
 
 ZONE_MARGIN = timedelta(days=1)  # a date in a list may be in any time zone, or lack its time
-_YEAR, _MONTH, _DAY = r"(199\d|20\d\d)", r"(0[1-9]|1[0-2])", r"(0[1-9]|[12]\d|3[01])"
-# "2026", "2026-03", "20260305", "?yyyy=2026&mm=03&dd=05". A single digit may be a quarter or a part of the year.
-_SITEMAP_DATE = re.compile(rf"(?<!\d){_YEAR}(?:(?:[-_/]?|&m[a-z]*=){_MONTH}(?:(?:[-_/]?|&d[a-z]*=){_DAY})?)?(?!\d)")
+FIRST_WEB_YEAR = 1990  # an archive may begin before it, but none ends before it
+_YEAR, _MONTH, _DAY = r"(19\d\d|20\d\d)", r"(0[1-9]|1[0-2])", r"(0[1-9]|[12]\d|3[01])"
+# "2026", "2026-03", "20260305". A single digit may be a quarter or a part of the year.
+_SITEMAP_DATE = re.compile(rf"(?<!\d){_YEAR}(?:[-_/]?{_MONTH}(?:[-_/]?{_DAY})?)?(?!\d)")
+_MONTH_PARAMETER = re.compile(rf"(?:mm?|month)={_MONTH}")
+_DAY_PARAMETER = re.compile(rf"(?:dd?|day)={_DAY}")
 _STORY_DATE = re.compile(rf"/{_YEAR}/{_MONTH}/(?:{_DAY}/)?")
 _NUMBER = re.compile(r"\d+")
 
@@ -32,7 +35,9 @@ def estimate_story_date(link: Link) -> datetime | None:
     period = _find_period(_STORY_DATE, link.url)
     if not period:
         return link.published
-    return min(_end_of(period), link.published or _end_of(period))
+    if link.published is None or link.published < _start_of(period):  # a scheduled post is saved before its day
+        return _end_of(period)
+    return min(_end_of(period), link.published)
 
 
 def group_series(sitemaps: Iterable[Link]) -> list[list[Link]]:
@@ -51,11 +56,24 @@ def name_series(url: str) -> str:
 def date_series(series: Sequence[Link]) -> list[Link]:
     """Return the sitemaps of one series, each dated by the latest time that its stories can have, or undated.
 
-    Numbers count as dates only as far as they do in the whole series: the 2019th sitemap is not that of 2019.
+    Numbers count as dates only if they do in most of the series: the 2019th sitemap is not that of 2019. The others
+    keep their <lastmod>, such as the sitemap of a post with a mistyped year.
     """
-    periods = [_find_period(_SITEMAP_DATE, sitemap.url) for sitemap in series]
+    named = [sitemap for sitemap in series if has_date_in_url(sitemap.url)]
+    if len(named) <= len(series) / 2:
+        return list(series)
+    dated = dict(zip(named, _date_by_name(named), strict=True))
+    return [dated.get(sitemap, sitemap) for sitemap in series]
+
+
+def _date_by_name(series: Sequence[Link]) -> list[Link]:
+    """Date a series whose URLs all have a date."""
+    periods = [_find_sitemap_period(sitemap.url) for sitemap in series]
     precision = min(map(len, periods))
     periods = [period[:precision] for period in periods]
+    newest = max(periods)
+    if precision == 1 and newest[0] < FIRST_WEB_YEAR:
+        return list(series)
     if len(set(periods)) == 1:
         return _date_by_lastmod(series, periods[0])
     ends = {period: _end_of(period[:2]) for period in periods}
@@ -66,19 +84,33 @@ def date_series(series: Sequence[Link]) -> list[Link]:
         end = ends[period]
         if precision == 1 and sitemap.published and sitemap.published > _start_of(period) + ZONE_MARGIN:
             end = min(end, sitemap.published)
-        dated.append(replace(sitemap, published=end))
+        if precision == 3 and period == newest:  # it may have been filled ever since that day
+            dated.append(replace(sitemap, published=sitemap.published and max(end, sitemap.published)))
+        else:
+            dated.append(replace(sitemap, published=end))
     return dated
 
 
 def _date_by_lastmod(series: Sequence[Link], period: _Period) -> list[Link]:
-    """Date a series whose URLs have no date, or all the same one. A day in them is when they were made."""
-    named_end = _end_of(period) if 0 < len(period) < 3 else None
+    """Date a series whose URLs all have the same date. A day in them is when they were made."""
+    named_end = _end_of(period) if len(period) < 3 else None
     return [replace(sitemap, published=sitemap.published or named_end) for sitemap in series]
 
 
 def has_date_in_url(url: str) -> bool:
     """Return whether the URL of a sitemap seems to name a year, a month or a day."""
-    return bool(_find_period(_SITEMAP_DATE, url))
+    return bool(_find_sitemap_period(url))
+
+
+def _find_sitemap_period(url: str) -> _Period:
+    """Return the date in a sitemap's URL. Its month and day may be parameters: "/2026.xml?mm=03&dd=5"."""
+    period = _find_period(_SITEMAP_DATE, url)
+    parameters = [f"{name}={value:0>2}" for name, value in parse_qsl(urlsplit(url).query)]
+    for length, pattern in enumerate((_MONTH_PARAMETER, _DAY_PARAMETER), 1):
+        numbers = [int(match[1]) for match in map(pattern.fullmatch, parameters) if match]
+        if numbers and len(period) == length:
+            period = (*period, max(numbers))
+    return period
 
 
 def _find_period(pattern: re.Pattern[str], url: str) -> _Period:

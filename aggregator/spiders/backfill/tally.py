@@ -37,7 +37,11 @@ class Tally:
         self._stories: set[int] = set()
 
     def __contains__(self, record: PageRecord) -> bool:
-        return hash(record.url) in self._urls
+        return self.has_url(record.url)
+
+    def has_url(self, url: str) -> bool:
+        """Return whether the page at a canonical URL has been counted."""
+        return hash(url) in self._urls
 
     def add(self, record: PageRecord) -> None:
         """Count a page, unless it or its story has been counted."""

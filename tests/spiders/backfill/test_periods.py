@@ -52,3 +52,28 @@ def test_no_sitemap_or_story_since_the_day_is_skipped(dates, since, form):
 def test_any_names_are_dated_without_losing_one(names):
     links = [Link(f"https://quay.example/20{name}") for name in names]
     assert sum(len(date_series(series)) for series in group_series(links)) == len(links)
+
+
+@pytest.mark.parametrize("form", ["s-2026.xml?mm={:02}&dd=01", "s.xml?year=2026&month={}&week=1", "s?m={}&y=2026"])
+def test_a_month_may_be_in_the_query(form):
+    assert list_skipped([form.format(month) for month in (2, 3, 4)]) == [form.format(2)]
+
+
+def test_an_odd_year_leaves_the_others_dated():
+    assert list_skipped([f"s-{year}.xml" for year in ("0202", 1984, 2025, 2026)]) == ["s-1984.xml", "s-2025.xml"]
+
+
+@pytest.mark.parametrize("numbers", [range(1, 2100), range(1940, 1960)])
+def test_the_numbers_of_a_long_series_are_no_years(numbers):
+    assert list_skipped([f"s-{number}.xml" for number in numbers]) == []
+
+
+@pytest.mark.parametrize("lastmod", [None, SINCE])
+def test_the_newest_sitemap_that_is_named_after_a_day_may_still_grow(lastmod):
+    assert list_skipped(["s.2020-02-28.xml", "s.2023-05-01.xml"], lastmod) == ["s.2020-02-28.xml"]
+
+
+@pytest.mark.parametrize("folder", ["2026/03/20", "2026/03"])
+def test_the_date_in_the_url_of_a_scheduled_post_beats_its_lastmod(folder):
+    link = Link(f"https://quay.example/{folder}/a", datetime(2026, 2, 1, tzinfo=UTC))
+    assert estimate_story_date(link) > SINCE

@@ -116,3 +116,14 @@ def test_a_refused_page_in_the_middle_of_a_feed_is_not_its_end(site, project, ba
     site.responses["/feed/?paged=3"] = MockResponse(b"", 403)
     project.add_site("quay", feeds=(site.put_feed("/feed/", site.add_posts([10])),))
     assert backfill()["unread_lists"] == {site.url("/feed/?paged=3"): "http 403"}
+
+
+def test_only_a_backfill_follows_an_archived_feed(site, project, backfill, stored):
+    posts = site.add_posts([1, 20])
+    project.add_site("quay", feeds=(site.put_feed("/rss", posts[:1]),))
+    link = f'<link rel="prev-archive" href="{site.put_feed("/older", posts[1:])}"/>'
+    site.put("/rss", site.responses["/rss"].body.decode().replace("<item>", f"{link}<item>"))
+    project.crawl()
+    assert stored() == posts[:1]
+    backfill()
+    assert stored() == posts
