@@ -14,7 +14,7 @@ from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
 from tests.support.newsroom import NOON, make_full_story
-from tests.support.stories import unique_body
+from tests.support.stories import make_story, unique_body
 
 DAY = ("--date", "2026-11-20")
 
@@ -34,6 +34,16 @@ def test_a_digest_written_twice_has_the_same_bytes(run: CliRunner, populated_dir
     assert run("digest", *DAY, "--format", output_format, "--out", str(populated_dir / "out")).stdout.strip() == first
     assert Path(first).read_bytes() == before
     assert [path.name for path in (populated_dir / "out").glob("digest-*")] == [Path(first).name]
+
+
+def test_a_stored_digest_says_that_it_leaves_out_history_that_came_later(run: CliRunner, populated_dir: Path) -> None:
+    assert "history" not in run("digest", *DAY).stderr
+    with closing(open_index(os.environ["AGGREGATOR_INDEX"])) as index:
+        index.put([make_story("old", "Zora Quill sails", published=NOON, is_history=True)])
+        index.refresh()
+    result = run("digest", *DAY, "--format", "text", "--out", "-")
+    assert "fetched from an archive" in result.stdout
+    assert "aggregator search --since 2026-11-20 --until 2026-11-20" in result.stderr
 
 
 def test_the_permissions_of_a_digest_follow_the_umask(run: CliRunner, populated_dir: Path) -> None:

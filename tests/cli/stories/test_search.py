@@ -64,6 +64,11 @@ def test_one_story_per_event_is_shown_with_a_count_of_other_outlets(run: CliRunn
     assert "    score " in explanation
 
 
+def test_oldest_first_lists_the_same_stories_as_newest_first(run: CliRunner, populated_dir: Path) -> None:
+    newest, oldest = (run("search", "tavian", "-f", "jsonl", "--sort", sort).records for sort in ("newest", "oldest"))
+    assert oldest == sorted(newest, key=lambda story: (story["published"] or "undated", story["id"])) != newest
+
+
 def test_counts_over_time_cover_a_typed_period(run: CliRunner, populated_dir: Path) -> None:
     arguments = ["search", "since:2025-01", "until:2026-11", "--celebrity", "The Merrow", "-f", "jsonl", "--over"]
     assert run(*arguments, "month").records[0]["start"] == "2025-01-01T00:00:00+00:00"
