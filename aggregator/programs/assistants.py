@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Final, Literal, ParamSpec
+from typing import TYPE_CHECKING, Any, Final, ParamSpec
 
 from aggregator.clusters.citations import CitationGroup
 from aggregator.clusters.coverage import analyse_coverage
@@ -16,6 +16,7 @@ from aggregator.programs.ai_input import WITHHELD_NOTE
 from aggregator.programs.news import NewsIndex
 from aggregator.programs.story import Story
 from aggregator.revisions.marks import story_marks
+from aggregator.search.results import SortOrder
 from aggregator.search.sites import load_outlets
 from aggregator.text.printable import sanitize
 from aggregator.version import __version__
@@ -47,12 +48,13 @@ class AssistantTools:
         since: str = "",
         until: str = "",
         limit: int = 10,
-        sort: Literal["relevance", "newest", "oldest"] | None = None,
+        sort: SortOrder | None = None,
     ) -> dict[str, Any]:
         """Search celebrity news. query: words, "phrases", AND, OR, NOT. celebrity: a name or nickname.
 
         since, until: "yesterday", "2 weeks ago" or 2026-11-05. limit: at most 50 stories.
         sort: "relevance" puts the celebrity's own news before passing mentions. It is the default only with a query.
+        "top" begins with the biggest news of the whole period, so use it for a question about a month or a year.
         """
         names = (celebrity,) if celebrity else ()
         stories = self._index.search(

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice
+from typing import TypeVar
 
 from aggregator.ranking.events import WeightedEvent
 
@@ -21,6 +22,7 @@ SHORT_LIST_WORD_FACTOR = 0.6
 
 # The factor on an event's weight, at most 1, after the events that are already chosen. None rules the event out.
 Discount = Callable[[WeightedEvent, Sequence[WeightedEvent]], float | None]
+_Event = TypeVar("_Event", bound=WeightedEvent)
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,10 +33,12 @@ class Slot:
     related: tuple[str, ...] = ()
 
 
-def choose_varied(events: Iterable[WeightedEvent], discount: Discount) -> Iterator[tuple[WeightedEvent, float]]:
+def choose_varied(
+    events: Iterable[_Event], discount: Callable[[_Event, Sequence[_Event]], float | None]
+) -> Iterator[tuple[_Event, float]]:
     """Again and again, the event that is heaviest after its discount, with that weight. events: the heaviest first."""
     waiting = list(events)
-    chosen: list[WeightedEvent] = []
+    chosen: list[_Event] = []
     while True:
         best, best_weight = None, -1.0
         for position, event in enumerate(waiting):

@@ -11,21 +11,12 @@ from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Group
 from aggregator.people.spelling.fold import key
 from aggregator.query.nodes import (
-    And,
-    Best,
-    Constant,
     Everything,
     Exact,
-    Fuzzy,
     Node,
-    Or,
-    Phrase,
-    Preferring,
-    Prefix,
-    Weighted,
-    Words,
     all_of,
     any_of,
+    in_headline,
 )
 from aggregator.query.parser import parse
 from aggregator.report.sections import SubjectKind
@@ -58,7 +49,7 @@ class Topic:
         """The matching stories that are about one of its people, or else have its words in the headline."""
         if self.people:
             return all_of(self.query, any_of(Exact("about", id) for id in self.people))
-        return _in_headline(self.query)
+        return in_headline(self.query)
 
 
 def title_topic(title: str) -> Topic:
@@ -120,17 +111,6 @@ def find_named_group(name: str, gazetteer: Gazetteer) -> Group | None:
         if group.members and (has_name or (name == group.id and not people)):
             return group
     return None
-
-
-def _in_headline(node: Node) -> Node:
-    match node:
-        case Words() | Phrase() | Prefix() | Fuzzy():
-            return replace(node, field=node.field or "title")
-        case And(parts) | Or(parts) | Best(parts):
-            return replace(node, parts=tuple(map(_in_headline, parts)))
-        case Weighted(part) | Constant(part) | Preferring(part):
-            return _in_headline(part)
-    return node
 
 
 def _has_stories(index: Index, query: Node) -> bool:

@@ -25,8 +25,9 @@ def explain_scores(index: Index, result: SearchResult) -> Mapping[str, Reasons]:
             scores = totals[hit.story.id]
             scores[label] = scores.get(label, 0.0) + hit.score
     if ids and prefers_current(result.interpretation, result.search):
+        measure = "important" if result.interpretation.looks_back else "important and recent"
         final_scores = {hit.story.id: hit.score for hit in result.response.hits}
         for hit in index.search(Search(And((only_hits, result.search.query)), limit=len(ids), deduplicated=False)).hits:
             if (bonus := final_scores[hit.story.id] - hit.score) >= MIN_EXPLAINED_SCORE:
-                totals[hit.story.id]["how important and recent its event is"] = bonus
+                totals[hit.story.id][f"how {measure} its event is"] = bonus
     return {key: tuple((label, round(score, 2)) for label, score in scores.items()) for key, scores in totals.items()}

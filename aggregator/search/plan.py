@@ -11,13 +11,18 @@ from aggregator.index import Index, Search
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import Exact, Node, all_of, wanted_values
 from aggregator.query.parser import MAX_QUERY_CHARS
+from aggregator.query.periods import find_period, is_long
 from aggregator.search.names import NameRecogniser
 from aggregator.search.parsing import TypedQuery, find_typed_phrase, parse_user_query
 from aggregator.search.results import SearchRequest
+from aggregator.search.times import split_time
 from aggregator.search.titles import PrintedPhrase
+from aggregator.search.top_events import asks_for_top_news
 
 # Seconds since 1970, whether the first page took the query for a phrase or a title, and the cursor for the index.
 _CURSOR = re.compile(r"([0-9]{1,11})([pt]?)\.(.+)", re.DOTALL)
+# Seen from then, no story is recent. Cursors ignore times, so they stay valid, as they wouldn't without those scores.
+_FAR_FUTURE = datetime(2200, 1, 1, tzinfo=UTC)
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +44,15 @@ class Plan:
     def end_of_hour(self) -> datetime:
         return self.now + timedelta(hours=1)
 
+    def looks_back(self, node: Node) -> bool:
+        """Return whether age doesn't count for these words, because they or the filters name a long period."""
+        may_look_back = self.request.looks_back and self.search.sort == "relevance" and not self.query.headline
+        return may_look_back and is_long(find_period(self.with_filters(node)), self.now)
+
+    def ages_from(self, node: Node) -> datetime:
+        """Return the time from which the ages of stories are counted for these words."""
+        return _FAR_FUTURE if self.looks_back(node) else self.now
+
     def with_filters(self, node: Node) -> Node:
         return all_of(node, self.search.query)
 
@@ -52,6 +66,8 @@ class Plan:
 def parse_request(
     request: SearchRequest, index: Index, lookup: Lookup, names: Callable[[], NameRecogniser], now: datetime
 ) -> Plan:
+    if request.looks_back and not request.is_literal:
+        request = _reduce_to_period(request, lookup, now)
     query = parse_user_query(request.text, index, lookup, is_literal=request.is_literal)
     now, mark, after = _split_cursor(request.search.after, now)
     if not request.is_literal and after is None:
@@ -63,6 +79,17 @@ def parse_request(
     is_by_event = request.is_by_event and not wants_duplicates and not any(wanted_values(node, "cluster"))
     search = replace(request.search, after=after, deduplicated=not wants_duplicates)
     return Plan(request, query, search, is_by_event, now, cache(partial(_is_stored_name, index)))
+
+
+def _reduce_to_period(request: SearchRequest, lookup: Lookup, now: datetime) -> SearchRequest:
+    """Leave out words such as "top stories" if the ranking answers them, wherever the period is named."""
+    timed = split_time(request.text, lookup.when)
+    if not asks_for_top_news(timed.rest if timed else request.text):
+        return request
+    period = timed.between if timed else find_period(request.search.query)
+    if is_long(period, now) or (timed and request.ranks_periods):
+        return replace(request, text=timed.expression if timed else "")
+    return request
 
 
 def _split_cursor(after: str | None, now: datetime) -> tuple[datetime, str, str | None]:

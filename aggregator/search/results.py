@@ -1,13 +1,16 @@
 """What a search is asked, and what it answers."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from typing import Literal, Self
 
 from aggregator.index import IndexResponse, Search
 from aggregator.index.base import ClusterBucket
 from aggregator.query.nodes import Everything, Node, wanted_values
 from aggregator.search.meaning import Interpretation
 from aggregator.search.nearest import NearMatches
+
+SortOrder = Literal["relevance", "newest", "oldest", "top"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +24,7 @@ class SearchRequest:
     offers_near: if nothing matches, look for the nearest stories.
     offers_partial: if few stories match, add those that match parts of the query.
     ranks_periods: by relevance, a search for a period without words begins with its most important events.
+    looks_back: by relevance, any search for a long period begins with its biggest events, whatever their age.
     """
 
     text: str
@@ -31,6 +35,13 @@ class SearchRequest:
     offers_near: bool = False
     offers_partial: bool = True
     ranks_periods: bool = False
+    looks_back: bool = False
+
+    def sorted_by(self, order: SortOrder) -> Self:
+        """Return the request in this order. No index knows "top", which is relevance as the search page ranks it."""
+        if order == "top":
+            return replace(self.sorted_by("relevance"), ranks_periods=True, looks_back=True)
+        return replace(self, search=replace(self.search, sort=order))
 
 
 @dataclass(frozen=True, slots=True)

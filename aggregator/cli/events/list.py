@@ -1,5 +1,6 @@
 """`aggregator clusters list` and `aggregator clusters rebuild`."""
 
+import sys
 from collections.abc import Iterator, Mapping
 from typing import Annotated, Literal
 
@@ -10,14 +11,23 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sites, Until
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
-from aggregator.cli.terminal.formatting import format_shown_label, format_time, pluralize, print_indented
+from aggregator.cli.terminal.formatting import (
+    format_later_headline,
+    format_shown_label,
+    format_time,
+    pluralize,
+    print_indented,
+)
 from aggregator.cli.terminal.output import print_lines, print_message, spinner, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
-from aggregator.model import Cluster, to_dict
+from aggregator.model import Cluster, Story, to_dict
 from aggregator.query.nodes import all_of
+from aggregator.query.periods import find_period, is_long
 from aggregator.ranking.events import NOT_WITHDRAWN, find_top_event_ids
-from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, regroup
+from aggregator.ranking.past.order import find_top_headlines
+from aggregator.ranking.past.outcomes import find_later_headlines
+from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, load_cluster_under, regroup
 from aggregator.search.sites import find_outlet_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -34,12 +44,13 @@ def list_events(
     until: Until = None,
     limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Maximum number of events.")] = 20,
     output_format: ListFormat = "table",
-    sort: Annotated[Literal["weight", "heat"], typer.Option(help="The order of the events.")] = "weight",
+    sort: Annotated[Literal["weight", "heat", "top"], typer.Option(help="The order of the events.")] = "weight",
 ) -> None:
     """List the events that contain matching stories, the most important first.
 
     By default, the order is that of the front page: an event ranks higher if it is recent, widely covered or major
-    news. With --sort heat, the events that many outlets have covered recently come first.
+    news. With --sort heat, the events that many outlets have covered recently come first. With --sort top, age
+    doesn't count in a period of more than 15 days. A table on a terminal has that order by default.
 
     Examples:
 
@@ -53,16 +64,22 @@ def list_events(
     with open_project_index(config) as index:
         names = PersonLookup(config)
         query = selection.to_query(names, clock, index)
+        may_look_back = sort == "top" or (output_format == "table" and sys.stdout.isatty())
+        later: Mapping[str, Story] = {}
         if sort == "heat":
             events = find_hottest(index, all_of(query, NOT_WITHDRAWN), clock.now, limit)
+        elif may_look_back and is_long(find_period(query), clock.now):
+            headlines = list(find_top_headlines(index, query, names.gazetteer, limit).values())
+            events = tuple(filter(None, (load_cluster_under(index, story, clock.now) for story in headlines)))
+            later = find_later_headlines(index, headlines) if output_format == "table" else {}
         else:
             ids = find_top_event_ids(index, query, clock.now, names.gazetteer, limit)
             events = tuple(filter(None, (load_cluster(index, id, clock.now) for id in ids)))
         cited = index.get([event.citation.story for event in events if event.citation])
-        outlets = find_outlet_names(index, filter(None, cited))
+        outlets = find_outlet_names(index, filter(None, (*cited, *later.values())))
         hints = [] if events else list(selection.explain_no_results(index, config))
     if output_format == "table":
-        _print_events(events, outlets, clock)
+        _print_events(events, later, outlets, clock)
     else:
         print_lines(jsonlines.dump(_to_json(event)) for event in events)
     for line in (pluralize(len(events), "event"), *hints):
@@ -91,10 +108,14 @@ def _to_json(event: Cluster) -> dict[str, object]:
     return to_dict(event) | label_fields(event.citation.evidence if event.citation else None)
 
 
-def _print_events(events: tuple[Cluster, ...], outlets: Mapping[str, str], clock: Clock) -> None:
+def _print_events(
+    events: tuple[Cluster, ...], later: Mapping[str, Story], outlets: Mapping[str, str], clock: Clock
+) -> None:
     console = stdout_console()
     for event in events:
         console.print(Text(sanitize(event.headline), "bold"))
+        if event.headline_id in later:
+            print_indented(console, Text(format_later_headline(later[event.headline_id], outlets, clock)))
         for line in _event_lines(event, outlets, clock):
             print_indented(console, line)
         console.print()

@@ -17,6 +17,7 @@ from aggregator.index import Index, Search, open_index
 from aggregator.people import Tagger
 from aggregator.search import Searcher, SearchRequest
 from aggregator.search.batch import index_stories, read_queries
+from aggregator.search.results import SortOrder
 from aggregator.text import jsonlines
 from aggregator.text.counts import pluralize
 from aggregator.text.days import Clock
@@ -24,7 +25,9 @@ from aggregator.text.days import Clock
 STDIN = "-"
 
 
-def run_queries(config: Config, stories_file: str | None, queries_file: str, search: Search) -> None:
+def run_queries(
+    config: Config, stories_file: str | None, queries_file: str, search: Search, order: SortOrder | None = None
+) -> None:
     """Print {qid, ids} for each line {qid, query}, best match first. An invalid line or query gets an `error`.
 
     Raises BadInput if a file cannot be read.
@@ -37,7 +40,8 @@ def run_queries(config: Config, stories_file: str | None, queries_file: str, sea
                 print_lines([jsonlines.dump({"qid": request.qid, "ids": [], "error": request.error})])
                 continue
             try:
-                hits = searcher.find(SearchRequest(request.query, search)).response.hits
+                question = SearchRequest(request.query, search).sorted_by(order or search.sort)
+                hits = searcher.find(question).response.hits
             except BadInput as error:
                 print_lines([jsonlines.dump({"qid": request.qid, "ids": [], "error": str(error)})])
                 continue

@@ -9,6 +9,7 @@ from rich.text import Text
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.stories.facets import format_facets
 from aggregator.cli.terminal.formatting import (
+    format_later_headline,
     format_published,
     format_shown_label,
     indent,
@@ -45,10 +46,12 @@ def print_results(
     names: PersonLookup,
     reasons: Mapping[str, Reasons],
     outlets: Mapping[str, str] = MappingProxyType({}),
+    later: Mapping[str, Story] = MappingProxyType({}),
 ) -> None:
     """Print the hits, the facets and the total.
 
     reasons: the components of each story's score, by story id. outlets: outlet names, by site.
+    later: the stories that have overtaken some of the hits, by the hit's id.
     """
     console = stdout_console()
     result, roles = show_appearances(result)
@@ -60,6 +63,8 @@ def print_results(
         console.print(highlight_matches(hit.title or story.title, "bold"))
         for line in _hit_lines(hit, outlets.get(story.site, story.site), clock, roles.get(story.id) == "mention"):
             print_indented(console, line)
+        if story.id in later:
+            print_indented(console, Text(format_later_headline(later[story.id], outlets, clock)))
         event = result.events.get(story.cluster or "")
         if event and (other_coverage := describe_other_coverage(event)):
             command = f"aggregator search cluster:{sanitize(event.cluster)}"

@@ -33,12 +33,15 @@ from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.index import Hit, Index, Search
 from aggregator.index.base import FacetField
+from aggregator.model import Story
 from aggregator.pipeline import exports
 from aggregator.query.nodes import Everything, Words
+from aggregator.ranking.past.outcomes import find_later_headlines
 from aggregator.search import Searcher, SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
 from aggregator.search.explanations import Reasons, explain_scores
 from aggregator.search.lookup import build_describer
+from aggregator.search.results import SortOrder
 from aggregator.search.sites import find_outlet_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -76,10 +79,11 @@ def search_stories(
     since: Since = None,
     until: Until = None,
     sort: Annotated[
-        Literal["relevance", "newest", "oldest"] | None,
+        SortOrder | None,
         typer.Option(
             help="Sort order. The default is relevance if there is a query, and otherwise newest. A table on a "
-            "terminal is also sorted by relevance if you give --celebrity or --about."
+            "terminal is also sorted by relevance if you give --celebrity or --about. With top, the biggest events "
+            "of a period come first; such a table does that for a long period anyway."
         ),
     ] = None,
     facets: Annotated[
@@ -163,8 +167,8 @@ def search_stories(
     query = " ".join(words)
     is_for_reader = output_format == "table" and sys.stdout.isatty()
     is_ranked = query.strip() or queries_file or (is_for_reader and (celebrities or subjects))
+    order = sort or ("relevance" if is_ranked else "newest")
     search = Search(
-        sort=sort or ("relevance" if is_ranked else "newest"),
         limit=limit,
         after=page_after,
         deduplicated=not all_copies,
@@ -172,7 +176,7 @@ def search_stories(
         highlighted=output_format == "table",
     )
     if queries_file or stories_file:
-        _search_batch(config, queries_file, stories_file, search)
+        _search_batch(config, queries_file, stories_file, search, order)
         return
     clock, names = Clock.of(config.timezone), PersonLookup(config)
     selection = Selection(
@@ -188,28 +192,50 @@ def search_stories(
             is_by_event=not is_row_format and not all_stories,
             offers_near=not is_row_format,
             offers_partial=not is_row_format and not over,
-        )
-        skipped = int(page_after) if page_after and _RESULT_COUNT.fullmatch(page_after) else None
-        result = searcher.find(request) if skipped is None else _find_after(searcher, request, skipped)
-        if output_format == "table" and result.response.next and (page_after is None or skipped is not None):
-            shown = (skipped or 0) + len(result.response.hits)
-            result = replace(result, response=replace(result.response, next=str(shown)))
+            looks_back=is_for_reader,
+        ).sorted_by(order)
+        result = _find_page(searcher, request, is_table=output_format == "table", is_for_reader=is_for_reader)
         for note in _query_notes(result, clock, names, index):
             print_message(f"note: {note}")
         shown_hits = result.near.response.hits if result.near else result.response.hits
-        outlets = find_outlet_names(index, (hit.story for hit in shown_hits if output_format == "table"))
+        listed = [hit.story for hit in shown_hits if output_format == "table"]
+        later = find_later_headlines(index, listed) if result.interpretation.looks_back and not over else {}
+        outlets = find_outlet_names(index, [*listed, *later.values()])
         if over:
             date_range = parse_date_range(since, until, clock)
             print_histogram(index, result.search.query, clock, over, date_range, output_format, result.search.stand_ins)
         else:
             reasons = explain_scores(index, result) if explain else {}
-            _print_result(result, output_format, clock, names, reasons, outlets)
+            _print_result(result, output_format, clock, names, reasons, outlets, later)
         if not result.response.total:
             for line in _no_results_messages(result, index, query, selection, config, names):
                 print_message(line)
         if result.near and output_format == "table":
             for line in format_near_matches(result.near, clock, outlets):
                 print_message(line)
+
+
+def _find_page(searcher: Searcher, request: SearchRequest, *, is_table: bool, is_for_reader: bool) -> SearchResult:
+    """The page after a cursor, or after a number of results. Without a cursor, a table's `next` is such a number."""
+    after = request.search.after
+    if after is not None and not _RESULT_COUNT.fullmatch(after):
+        return searcher.find(request)
+    if is_for_reader:
+        request = _spell_out_year(searcher, request)
+    skipped = int(after or 0)
+    result = _find_after(searcher, request, skipped)
+    if is_table and result.response.next:
+        shown = skipped + len(result.response.hits)
+        return replace(result, response=replace(result.response, next=str(shown)))
+    return result
+
+
+def _spell_out_year(searcher: Searcher, request: SearchRequest) -> SearchRequest:
+    first_page = replace(request, search=replace(request.search, after=None))
+    words, notes = searcher.spell_out_year(first_page)
+    for note in notes:
+        print_message(f"note: {note}")
+    return replace(request, text=words)
 
 
 def _find_after(searcher: Searcher, request: SearchRequest, skipped: int) -> SearchResult:
@@ -226,13 +252,15 @@ def _find_after(searcher: Searcher, request: SearchRequest, skipped: int) -> Sea
     return searcher.find(replace(request, search=replace(request.search, after=cursor)))
 
 
-def _search_batch(config: Config, queries_file: str | None, stories_file: str | None, search: Search) -> None:
+def _search_batch(
+    config: Config, queries_file: str | None, stories_file: str | None, search: Search, order: SortOrder
+) -> None:
     from aggregator.cli.stories.batch import run_queries  # loads the tagger, which would slow down every search
 
     if queries_file is None:
         raise BadInput("--from-jsonl requires --queries FILE")
     hide_duplicates = search.deduplicated and stories_file is None
-    run_queries(config, stories_file, queries_file, replace(search, deduplicated=hide_duplicates, facets=()))
+    run_queries(config, stories_file, queries_file, replace(search, deduplicated=hide_duplicates, facets=()), order)
 
 
 def _query_notes(result: SearchResult, clock: Clock, names: PersonLookup, index: Index) -> Iterator[str]:
@@ -256,12 +284,13 @@ def _print_result(
     names: PersonLookup,
     reasons: Mapping[str, Reasons],
     outlets: Mapping[str, str],
+    later: Mapping[str, Story],
 ) -> None:
     if output_format == "table":
         has_people = result.person_ids or result.interpretation.unlisted
         if has_people and result.search.sort == "newest" and result.response.total > 1:
             print_message("note: Newest first. Use --sort relevance to see the person's own news first.")
-        print_results(result, clock, names, reasons, outlets)
+        print_results(result, clock, names, reasons, outlets, later)
         return
     if output_format == "json":
         print_lines([jsonlines.dump(_result_to_json(result, reasons))])

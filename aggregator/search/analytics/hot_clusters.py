@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import islice
 
+from aggregator.clusters.citations import choose_citation
 from aggregator.clusters.coverage.origin import find_origin
 from aggregator.clusters.coverage.reports import build_reports
 from aggregator.index.base import Index
@@ -51,6 +52,17 @@ def load_cluster(index: Index, id: str, now: datetime) -> Cluster | None:
     """A cluster as it is at this time, from its first MAX_STORIES stories. None if it has none."""
     stories = list(islice(index.scan(Exact("cluster", id)), MAX_STORIES))
     return describe_cluster(id, stories, now) if stories else None
+
+
+def load_cluster_under(index: Index, headline: Story, now: datetime) -> Cluster | None:
+    """Like `load_cluster`, for the cluster of a story whose headline is to stand for it."""
+    stories = list(islice(index.scan(Exact("cluster", headline.event_id)), MAX_STORIES))
+    return with_headline(describe_cluster(headline.event_id, stories, now), headline, stories) if stories else None
+
+
+def with_headline(cluster: Cluster, shown: Story, stories: Sequence[Story]) -> Cluster:
+    """The cluster of these stories, under the headline of one of them."""
+    return replace(cluster, headline=shown.title, headline_id=shown.id, citation=choose_citation(stories, shown))
 
 
 def describe_cluster(id: str, stories: Sequence[Story], now: datetime) -> Cluster:

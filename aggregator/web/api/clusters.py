@@ -10,7 +10,13 @@ from aggregator.web.requests.dependencies import ClusterId, CurrentContext, Revi
 from aggregator.web.requests.parameters import FilterParams, filter_query
 from aggregator.web.views.assignments import ClusterMembership, add_to_cluster, remove_from_cluster
 from aggregator.web.views.cluster_detail import ClusterDetail, load_cluster_detail
-from aggregator.web.views.clusters import MAX_CLUSTERS, ClusterSummary, hottest_clusters, weightiest_clusters
+from aggregator.web.views.clusters import (
+    MAX_CLUSTERS,
+    ClusterSummary,
+    hottest_clusters,
+    top_clusters,
+    weightiest_clusters,
+)
 
 router = APIRouter(prefix="/clusters", tags=["clusters"])
 _MOVE_RESPONSES = documented("placed", 401, 403, 404, 409)
@@ -21,9 +27,10 @@ class ClusterListParams(FilterParams, extra="forbid"):
 
     limit: Annotated[int, Field(ge=1, le=MAX_CLUSTERS, description="The maximum number of clusters.")] = 10
     sort: Annotated[
-        Literal["heat", "weight"],
+        Literal["heat", "weight", "top"],
         Field(
-            description="`heat`: by recent outlets. `weight`: by importance as celebrity news, as on the front page."
+            description="`heat`: by recent outlets. `weight`: by importance as celebrity news, as on the front page. "
+            "`top`: the same, but in a long period age doesn't count."
         ),
     ] = "heat"
 
@@ -31,7 +38,7 @@ class ClusterListParams(FilterParams, extra="forbid"):
 @router.get("", responses=documented("clusters", 404), summary="The hottest clusters")
 def list_clusters(params: Annotated[ClusterListParams, Query()], context: CurrentContext) -> tuple[ClusterSummary, ...]:
     """The hottest among the largest clusters that have a matching story, or the most important."""
-    find = weightiest_clusters if params.sort == "weight" else hottest_clusters
+    find = {"heat": hottest_clusters, "weight": weightiest_clusters, "top": top_clusters}[params.sort]
     return find(context, params, filter_query(params, context), params.limit)
 
 

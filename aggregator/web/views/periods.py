@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from aggregator.query.nodes import Between
+from aggregator.query.periods import is_long
 from aggregator.text.days import Clock
 from aggregator.web.requests.parameters import TimeRangeParams
 
@@ -26,6 +27,10 @@ class ChosenPeriod:
     def between(self, clock: Clock) -> Between:
         """Return a query for the stories that were published in the period."""
         return Between(self.start, self.end, zone=clock.zone)
+
+    def is_long(self, clock: Clock) -> bool:
+        """Return whether the reader is looking back, so that age doesn't count."""
+        return not self.is_by_arrival and is_long(self.between(clock), clock.now)
 
     def single_day(self, clock: Clock) -> date | None:
         """Return the day, if the period is exactly one day of the calendar."""
