@@ -14,12 +14,15 @@ from aggregator.index.base import MAX_BUCKETS
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.query.nodes import Between, Everything, Exact, Node, Phrase, all_of, any_of
+from aggregator.query.periods import is_long
 from aggregator.query.unknown_names import describe_unknown_name, is_full_name, match_unknown_name
 from aggregator.ranking.current import weigh_events
 from aggregator.ranking.people import find_person_threads, headline_names, headline_query
 from aggregator.ranking.variety import vary
+from aggregator.report.chronology import ChronologyBuilder
 from aggregator.report.periods import close_period, previous_period
 from aggregator.report.sections import (
+    Chronology,
     CoverageReport,
     CoverageTotals,
     PersonCoverage,
@@ -207,7 +210,15 @@ class _SectionBuilder:
             kind=subject.kind,
             query=subject.text,
             chart=counts[self.chart_unit],
+            chronology=self._build_chronology(subject),
         )
+
+    def _build_chronology(self, subject: _Subject) -> Chronology | None:
+        between = _to_query(self.period)
+        if not is_long(between, self.clock.now):
+            return None
+        builder = ChronologyBuilder(self.index, self.clock, between, self.outlet)
+        return builder.build(all_of(subject.about, self.query), subject.ids)
 
     def _count(self, named: Node, period: ReportPeriod) -> CoverageTotals:
         between = _to_query(period)

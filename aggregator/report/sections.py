@@ -2,10 +2,13 @@
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from itertools import groupby
 from typing import Literal
+from urllib.parse import urlencode
 
 from aggregator.model import EVIDENCE_HEADINGS, EvidenceLabel
 from aggregator.search.analytics.timeline import Period, Unit, is_worth_charting
+from aggregator.text.counts import pluralize
 
 SubjectKind = Literal["person", "title", "group", "search"]
 
@@ -110,6 +113,88 @@ class ReportStory:
 
 
 @dataclass(frozen=True, slots=True)
+class ChronologyQuote:
+    """A denial or a later headline beneath a line of a timeline, in the outlet's words. is_red: as in `ShownLabel`."""
+
+    heading: str
+    text: str
+    outlet: str
+    url: str
+    at: datetime
+    is_red: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class ChronologyLine:
+    """A line of a timeline. The headline, outlet, url, time, language and marks are those of one story.
+
+    event, story: ids. outlets, stories: how many the whole event has, with duplicates and outside the period too.
+    legal_query: if it is a legal matter, the search for the person's legal news from that day on; otherwise empty.
+    is_after_period: it is the outcome of an earlier line, and was reported after the period had ended.
+    """
+
+    event: str
+    story: str
+    headline: str
+    outlet: str
+    url: str
+    at: datetime
+    language: str | None
+    marks: tuple[str, ...]
+    outlets: int
+    stories: int
+    legal_query: str
+    is_after_period: bool
+    quotes: tuple[ChronologyQuote, ...]
+
+    @property
+    def coverage(self) -> str:
+        """How widely the event was covered, in words. Empty for a lone story."""
+        if self.outlets > 1:
+            return f"{self.outlets} outlets covered this event"
+        return f"{self.stories} stories on this event" if self.stories > 1 else ""
+
+    @property
+    def legal_path(self) -> str:
+        """The page of `legal_query`. It lists every story, because an outcome may be inside another event."""
+        return f"/search?{urlencode({'q': self.legal_query, 'sort': 'newest', 'stories': 'true'})}"
+
+    @property
+    def month(self) -> str:
+        """The heading under which it stands."""
+        return "After this period" if self.is_after_period else f"{self.at:%B %Y}"
+
+
+@dataclass(frozen=True, slots=True)
+class Chronology:
+    """The timeline of a period's main events, oldest first.
+
+    events: the number from which they were chosen. is_count_cut: there may be more than that.
+    reach: a sentence if the stories of some sites begin only after the period does; otherwise empty.
+    """
+
+    lines: tuple[ChronologyLine, ...]
+    events: int
+    is_count_cut: bool
+    reach: str
+
+    @property
+    def months(self) -> list[tuple[str, list[ChronologyLine]]]:
+        """Each heading with its lines."""
+        return [(month, list(lines)) for month, lines in groupby(self.lines, key=lambda line: line.month)]
+
+    @property
+    def selection(self) -> str:
+        """Sentences that say what is left out."""
+        events = f"at least {self.events:,} events" if self.is_count_cut else pluralize(self.events, "event")
+        if not self.lines:
+            return f"This period has {events}, but no headline was selected as main news."
+        has_legal_line = any(line.legal_query for line in self.lines)
+        caution = " It may lack the outcome of a legal matter." if has_legal_line else ""
+        return f"This is an automatic selection from {events}.{caution}"
+
+
+@dataclass(frozen=True, slots=True)
 class PersonCoverage:
     """The section of one person, title, group or search.
 
@@ -119,6 +204,7 @@ class PersonCoverage:
     note: how the stories were found, unless by a known person's tag. A name that is not in the gazetteer is its own id.
     story_list: the stories, newest first, if they were asked for.
     query: the search for its stories; empty for a person.
+    chronology: the main events in order; None unless the period is long.
     """
 
     id: str
@@ -138,6 +224,12 @@ class PersonCoverage:
     kind: SubjectKind = "person"
     query: str = ""
     chart: tuple[Period, ...] = ()
+    chronology: Chronology | None = None
+
+    @property
+    def has_chronology(self) -> bool:
+        """Whether readers get the chronology in place of `other_events`."""
+        return self.chronology is not None and bool(self.chronology.lines)
 
     @property
     def other_events(self) -> tuple[ReportHeadline, ...]:

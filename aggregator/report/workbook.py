@@ -24,6 +24,8 @@ def report_workbook(report: CoverageReport) -> bytes:
     }
     if any(person.story_list for person in report.people):
         sheets["Stories"] = _stories(report)
+    if any(person.has_chronology for person in report.people):
+        sheets["Timeline"] = _chronology(report)
     chart_sheet = f"By {report.chart_unit}"
     sheets.setdefault(chart_sheet, _timeline(report, "chart", report.chart_unit))
     tables = {name: list(rows) for name, rows in sheets.items()}
@@ -69,6 +71,20 @@ def _headlines(report: CoverageReport, field: str) -> Rows:
     for person in report.people:
         for item in getattr(person, field):
             yield person.name, Link(item.headline, item.url), item.outlet, item.at.date(), item.stories, item.url
+
+
+def _chronology(report: CoverageReport) -> Rows:
+    yield "person", "published", "headline", "outlet", "outlets of the event", "note", "url"
+    for person in report.people:
+        if person.chronology is None:
+            continue
+        for line in person.chronology.lines:
+            notes = [f"{quote.heading}: “{quote.text}” ({quote.outlet}, {quote.at.date()})" for quote in line.quotes]
+            if "corrected" in line.marks:
+                notes.append("The outlet has corrected this story.")
+            headline = Link(line.headline, line.url)
+            yield person.name, line.at.date(), headline, line.outlet, line.outlets, " ".join(notes), line.url
+        yield person.name, "", "", "", "", f"{person.chronology.selection} {person.chronology.reach}".strip(), ""
 
 
 def _counts(report: CoverageReport, field: str, heading: str) -> Rows:

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
 from functools import cached_property
 from math import sqrt
 
@@ -15,13 +14,11 @@ from aggregator.ranking.candidates import (
     estimate_from_outlets,
     find_major_events,
 )
-from aggregator.ranking.describe import choose_headline, main_happenings
+from aggregator.ranking.describe import main_happenings
 from aggregator.ranking.events import NOT_WITHDRAWN, RankingCriteria, WeightedEvent, rank_stories
-from aggregator.ranking.past.reading import MAX_EVENT_STORIES, find_events, read_ends
-from aggregator.ranking.people import prefer_naming
-from aggregator.ranking.weight import count_outlets, is_major_news
+from aggregator.ranking.past.headlines import choose_main_headline
+from aggregator.ranking.past.reading import MAX_EVENT_STORIES, read_ends
 
-PEAK = timedelta(hours=24)
 BUDGET = ReadingBudget(min_events=45, max_event_stories=MAX_EVENT_STORIES)  # a front page shows 42 events
 MAX_BATCHES = 3  # so that a cursor can remember all the events; see MAX_REMEMBERED_EVENTS
 
@@ -82,25 +79,3 @@ class PeriodEvents:
         weight = event.weight * outlets / event.outlet_count
         weight *= sqrt(bucket.stories / outlets)
         return PastEvent(event.stories, weight, id=event.id, started=bucket.first, people=self._criteria.people)
-
-
-def choose_main_headline(stories: Sequence[Story], people: Collection[str] = ()) -> Story:
-    """Return the best headline of the first 24 hours with most outlets. stories: one or more, oldest first.
-
-    people: the ids of those whom it should name.
-    """
-    stories = prefer_naming(stories, people)
-    if len(stories) == 1:
-        return stories[0]
-    days = ([story for story in stories if first.time <= story.time < first.time + PEAK] for first in stories)
-    peak = max(days, key=count_outlets)
-    return choose_headline([story for story in peak if is_major_news(story)] or peak)
-
-
-def find_main_headlines(
-    index: Index, query: Node, ids: Collection[str], people: Collection[str] = ()
-) -> dict[str, Story]:
-    """Return the matching story that tells the main news of each of these events, by the event's id."""
-    query = all_of(query, NOT_WITHDRAWN)
-    by_event = read_ends(index, query, find_events(index, query, ids))
-    return {id: choose_main_headline(stories, people) for id, stories in by_event.items()}

@@ -12,7 +12,8 @@ from aggregator.query.nodes import Exact, Node, all_of, any_of, wanted_values
 from aggregator.query.parties import match_news
 from aggregator.ranking.describe import MIN_HAPPENING_SHARE
 from aggregator.ranking.events import RankingCriteria
-from aggregator.ranking.past.events import PastEvent, PeriodEvents, find_main_headlines
+from aggregator.ranking.past.events import PastEvent, PeriodEvents
+from aggregator.ranking.past.headlines import find_main_headlines
 from aggregator.ranking.reader import ReaderProfile
 from aggregator.ranking.variety import SAME_PERSON_FACTOR, SECOND_SLOT_FACTOR, choose_varied
 

@@ -1,6 +1,7 @@
 """Finds what became of old news, whenever that was reported, by the rules of `overtaking`."""
 
 from collections.abc import Collection, Sequence
+from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple
 
@@ -13,12 +14,14 @@ from aggregator.query.nodes import Between, Exact, Node, Not, Words, all_of, any
 from aggregator.ranking.developments import reverses
 from aggregator.ranking.events import NOT_WITHDRAWN
 from aggregator.ranking.headline import topic_words
-from aggregator.ranking.overtaking import EARLIER_STEPS, find_overtaking
+from aggregator.ranking.overtaking import CASES, EARLIER_STEPS, find_overtaking
+from aggregator.ranking.past.filler import is_filler
 from aggregator.ranking.past.reading import find_events, in_order, read_ends, run_searches
-from aggregator.ranking.wording import has_wording
+from aggregator.ranking.wording import has_wording, stems
 from aggregator.text.wordlists import read_list
 
 MAX_CANDIDATES = 30  # for one headline, the first that have the words of an outcome
+SAME_OUTCOME = timedelta(days=3)
 _OUTCOME_WORDS = read_list(Path(__file__).parents[1] / "data" / "outcomes.txt")
 HAS_OUTCOME_WORD = any_of(Words(words, "title") for words in _OUTCOME_WORDS)
 
@@ -48,7 +51,7 @@ def find_aftermaths(index: Index, shown: Sequence[Story], hidden: Collection[str
     aftermaths = {}
     for story, candidates in zip(shown, run_searches(index, searches), strict=True):
         stories = in_order([*events.get(story.event_id, ()), *candidates])
-        aftermaths[story.id] = _judge(story, stories)
+        aftermaths[story.id] = judge_aftermath(story, stories)
     return aftermaths
 
 
@@ -58,19 +61,47 @@ def match_quotable(hidden: Collection[str]) -> Node:
     return all_of(Between(), NOT_WITHDRAWN, Not(Exact("is", states.PROMOTION)), *visible)
 
 
-def _judge(shown: Story, stories: Sequence[Story]) -> Aftermath:
+def judge_aftermath(shown: Story, stories: Sequence[Story]) -> Aftermath:
+    """Return what followed a headline among these stories, which are in order of publication."""
     earlier = [story for story in stories if story.event_id == shown.event_id and story.time <= shown.time]
-    later = [story for story in stories if story.time > shown.time]
-    outcomes = [story for story in later if find_overtaking(shown, [*earlier, story], shown.time)]
-    certain = [story for story in outcomes if _is_same_case(story, shown)]
-    certain = certain or [story for story in later if _denies_in_headline(story, shown)]
+    later = [story for story in stories if story.time > shown.time and _has_same_subject(story, shown)]
+    reports = [story for story in later if not is_filler(story) and not has_wording(story.title, "reaction")]
+    outcomes = [story for story in reports if find_overtaking(shown, [*earlier, story], shown.time)]
+    certain = first_reports([story for story in outcomes if _is_same_case(story, shown)])
+    if CASES.intersection(shown.happenings):  # a case has several decisions, and the last one stands
+        certain.reverse()
+    certain = certain or [story for story in reports if _denies_in_headline(story, shown)]
     return Aftermath(next(iter(certain), None), tuple(outcomes))
 
 
+def first_reports(outcomes: Sequence[Story]) -> list[Story]:
+    """Leave out each story that was published within SAME_OUTCOME of one that comes before it and is kept."""
+    distinct: list[Story] = []
+    for story in outcomes:
+        if all(abs(story.time - other.time) > SAME_OUTCOME for other in distinct):
+            distinct.append(story)
+    return distinct
+
+
+def _has_same_subject(later: Story, shown: Story) -> bool:
+    if later.event_id == shown.event_id or not shown.subject_ids:
+        return True
+    return not set(later.subject_ids).isdisjoint(shown.subject_ids)
+
+
 def _is_same_case(later: Story, shown: Story) -> bool:
+    """Across events, legal news must share a telling word. Dropped charges end no lawsuit, nor the other way round."""
     if later.event_id == shown.event_id or "law" not in shown.happenings:
         return True
-    return len(topic_words(later) & topic_words(shown)) > 1
+    if {_kind_of_case(later), _kind_of_case(shown)} == {"civil", "criminal"}:
+        return False
+    return bool((topic_words(later) & topic_words(shown)) - stems("lawsuit suit case court trial"))
+
+
+def _kind_of_case(story: Story) -> str:
+    if "lawsuit" in story.happenings:
+        return "civil"
+    return "criminal" if "arrest" in story.happenings or stems("charges") <= stems(story.title) else ""
 
 
 def _denies_in_headline(later: Story, shown: Story) -> bool:

@@ -20,6 +20,7 @@ MAX_PERIODS = 400  # periods, which is more than a year of days; each takes one 
 MIN_CHART_BARS = 3
 MAX_DAILY_CHART = timedelta(days=93)  # any three months
 MAX_WEEKLY_CHART = timedelta(weeks=53)  # any year
+FIRST_YEAR = 1900  # that `find_years` looks at
 EVER = Between()
 
 
@@ -58,9 +59,23 @@ def count_over_time(
             break
         if len(borders) > MAX_PERIODS:
             raise BadInput(f"there are more than {MAX_PERIODS} {unit}s in that time; ask for a shorter one")
+    return _count_between(index, query, clock, borders, stand_ins, are_midnights=unit != "hour")
+
+
+def find_years(index: Index, query: Node, clock: Clock) -> list[int]:
+    """Return the years up to the present one in which matching stories were published, the earliest first."""
+    years = range(FIRST_YEAR, clock.now.astimezone(clock.zone).year + 2)
+    borders = [datetime(year, 1, 1, tzinfo=clock.zone).astimezone(UTC) for year in years]
+    periods = _count_between(index, query, clock, borders, (), are_midnights=True)
+    return [period.start.year for period in periods if period.stories]
+
+
+def _count_between(
+    index: Index, query: Node, clock: Clock, borders: list[datetime], stand_ins: Sequence[str], *, are_midnights: bool
+) -> tuple[Period, ...]:
     dates = [to_stored_date(border, clock.zone) for border in borders]
     parts = [(query, borders)]
-    if unit != "hour" and dates != borders:
+    if are_midnights and dates != borders:
         parts = [(all_of(query, Not(HAS_DATE_ONLY)), borders), (all_of(query, HAS_DATE_ONLY), dates)]
     rows = [index.timeline(*part) for part in parts]
     for part, periods in parts if stand_ins else ():
