@@ -82,6 +82,10 @@ class BackfillReport:
         self.days[local.date()] += 1
         self.oldest = min(local, self.oldest or local)
 
+    def remove_story(self, published: datetime) -> None:
+        """Take back `add_story` for a story that has proved to be a copy of a counted one."""
+        self.days -= Counter([published.astimezone(self.since.tzinfo).date()])
+
     @property
     def has_reached_day(self) -> bool:
         """Whether the listed stories go back to the day."""

@@ -16,6 +16,7 @@ class MovedUrls:
         self._index = index
         self._moves: dict[frozenset[str], Story] = {}  # by the pair of its two URLs, the story as it was last fetched
         self._requested_urls: dict[str, set[str]] = defaultdict(set)  # by canonical URL, other URLs that led to it
+        self._copies: dict[str, Story] = {}  # by the URL of each copy, the story that has kept its own
         self._possible_redirects: set[str] = set()
 
     def note_request(self, requested_url: str, canonical_url: str) -> None:
@@ -27,17 +28,25 @@ class MovedUrls:
         """Note that a post has moved between two canonical URLs. story: the post as it was last fetched."""
         self._moves[frozenset((url, other_url))] = story
 
+    def note_copy(self, url: str, story: Story) -> None:
+        """Note that a backfill has found a story at a further canonical URL, as in another edition."""
+        self._copies[url] = story
+
     def note_possible_redirect(self, url: str) -> None:
         """Note the URL of an earlier story that may redirect to a new story by now."""
         self._possible_redirects.add(url)
 
     def count_moves_by_site(self) -> Mapping[str, int]:
-        return Counter(map(page_site, self._moves.values()))
+        """Return the number of moves of each site whose stories were merged. A copy is no move."""
+        sites_with_copies = dict.fromkeys(map(page_site, self._copies.values()), 0)
+        return sites_with_copies | Counter(map(page_site, self._moves.values()))
 
     def update_page_log(self) -> None:
         """Point the URLs of each move to its story. Call this after the stories have been merged."""
         for urls, story in self._moves.items():
             self._point_to_story(urls, story)
+        for url, story in self._copies.items():
+            self._retire_copy(url, story)
 
     def recheck_possible_redirects(self) -> None:
         """Make the possible redirects due, so that the next crawl fetches them. Those of known moves are left out."""
@@ -54,9 +63,7 @@ class MovedUrls:
         Only two of them are fetched again: the URL of the merged story, and the URL at which it was last fetched.
         """
         records = self._load_records(urls)
-        owner_ids = [record.story or moved.id for record in records]
-        merged, *owners = self._index.get([moved.id, *owner_ids])  # an id from before a merge gives the merged story
-        own_records = [record for record, owner in zip(records, owners, strict=True) if owner == merged]
+        merged, own_records = self._find_own_records(records, moved)
         if merged is None or not own_records:
             return
 
@@ -72,6 +79,18 @@ class MovedUrls:
             next_due = latest.next_due if is_fetched_again else None
             updated_records.append(replace(record, story=merged.id, checked=latest.checked, next_due=next_due))
         self._index.put_pages(updated_records)
+
+    def _retire_copy(self, url: str, story: Story) -> None:
+        """Point the records of a copy to its story, and end their rechecks, which would move the story there."""
+        merged, records = self._find_own_records(self._load_records(frozenset({url})), story)
+        if merged and merged.canonical_url != url:
+            self._index.put_pages([replace(record, story=merged.id, next_due=None) for record in records])
+
+    def _find_own_records(self, records: list[PageRecord], story: Story) -> tuple[Story | None, list[PageRecord]]:
+        """Return a story as it is stored now, and those of the records that have no other story."""
+        owner_ids = [record.story or story.id for record in records]
+        merged, *owners = self._index.get([story.id, *owner_ids])  # an id from before a merge gives the merged story
+        return merged, [record for record, owner in zip(records, owners, strict=True) if owner == merged]
 
     def _load_records(self, canonical_urls: frozenset[str]) -> list[PageRecord]:
         """Return the page log's records of these URLs, and of the requested URLs that led to them."""

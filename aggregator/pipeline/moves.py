@@ -17,8 +17,8 @@ from aggregator.pipeline import identity
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.moved_urls import MovedUrls
 from aggregator.pipeline.republished import find_earlier_versions
-from aggregator.pipeline.stored_posts import merge_stories
-from aggregator.query.nodes import Between, Exact, all_of
+from aggregator.pipeline.stored_posts import merge_stories, sort_by_age
+from aggregator.query.nodes import Between, Exact, Node, all_of, any_of
 from aggregator.query.states import COPY
 from aggregator.query.visibility import including_hidden
 
@@ -52,12 +52,15 @@ class MoveTracker:
         self._sites: set[str] = set()
         self._period: _Period | None = None
         self._new_stories: dict[str, datetime] = {}  # by the id of each new story, when its URL was first seen
+        self._backfill_times: set[datetime] = set()  # of the fetches that a backfill has made
+        self._history_dates: list[datetime] = []  # of the old stories that these have added
         self._held_ids: set[str] = set()  # the new stories that no alert or digest may report before `finish`
         self._redirected: list[tuple[str, str]] = []  # the ids of two stories that a redirect shows to be one post
 
     def note_pages(self, pages: Sequence[Page]) -> None:
         """Note the sites and the fetch times of a batch. `finish` looks for moves only within these."""
         self._sites.update(page.site for page in pages)
+        self._backfill_times.update(page.fetched for page in pages if page.is_backfill)
         times = [page.fetched for page in pages]
         if self._period:
             times.extend(self._period)
@@ -76,6 +79,12 @@ class MoveTracker:
         is_first_fetch = (stored or story).first_seen == story.fetched
         if is_first_fetch and not story.is_history:
             self._new_stories[story.id] = url_first_seen
+        elif is_first_fetch and item.page.is_backfill and story.published:
+            self._history_dates.append(story.published)
+
+    def note_copy(self, item: Item, stored: Story) -> None:
+        """Note that the item's page is a copy of a stored story, which keeps its URL."""
+        self._urls.note_copy(item.record.url, stored)
 
     def note_redirect(self, stored: Story, twin: Story) -> None:
         """Note that the URL of one stored story redirects to that of another, and that both are the same post."""
@@ -95,7 +104,7 @@ class MoveTracker:
         """Merge the pairs of stories that `note_redirect` has been given."""
         while self._redirected:
             stored_id, twin_id = self._redirected.pop()
-            self._merge(stored_id, twin_id)
+            self._merge(stored_id, twin_id, is_redirect=True)
 
     def finish(self) -> Mapping[str, int]:
         """Merge the stories that moved without a redirect, release the held ones, and update the page log.
@@ -110,6 +119,7 @@ class MoveTracker:
         # Both searches end before the first merge, so that no merge changes what they find.
         renamed = list(self._find_renamed(since))
         duplicates = list(self._find_moved_duplicates(since, until))
+        duplicates += self._find_displaced(since)
         for new_id, earlier_id in renamed + duplicates:
             self._merge(new_id, earlier_id)
         release_stories(self._index, self._held_ids)
@@ -119,13 +129,19 @@ class MoveTracker:
             self._urls.recheck_possible_redirects()
         return self._urls.count_moves_by_site()
 
-    def _merge(self, first_id: str, second_id: str) -> None:
+    def _merge(self, first_id: str, second_id: str, *, is_redirect: bool = False) -> None:
         """Merge two stories, unless one of them is gone or they have been merged already."""
         first, second = self._index.get((first_id, second_id))
         if first is None or second is None or first.id == second.id:
             return
-        merge_stories(self._index, first, second)
-        if first.canonical_url != second.canonical_url:
+        original, later = sort_by_age(first, second)
+        has_other_url = original.canonical_url != later.canonical_url
+        has_left_url = is_redirect or identity.is_gone(original)
+        is_copy = has_other_url and later.fetched in self._backfill_times and not has_left_url
+        merge_stories(self._index, first, second, keeps_url=is_copy)
+        if is_copy:
+            self._urls.note_copy(later.canonical_url, original)
+        elif has_other_url:
             latest = max(first, second, key=lambda story: story.fetched)
             self._urls.note_move(first.canonical_url, second.canonical_url, latest)
 
@@ -159,18 +175,35 @@ class MoveTracker:
 
         If a move is only possible, and the original has not been fetched *since*, note it as a possible redirect.
         """
-        query = all_of(Exact("is", COPY), Between(since, until, "fetched"))
-        copies = self._index.scan(including_hidden(query))
+        for duplicate, original in self._find_own_duplicates(Between(since, until, "fetched")):
+            if identity.is_moved_duplicate(original, duplicate):
+                yield duplicate.id, original.id
+            elif original.fetched < since <= duplicate.first_seen:
+                self._urls.note_possible_redirect(original.canonical_url)
+
+    def _find_displaced(self, since: datetime) -> Iterator[tuple[str, str]]:
+        """Yield (new id, earlier id) if a story from before *since* has become the duplicate of its backfilled copy.
+
+        Among history, the original is the story with the earliest date, whichever was fetched first.
+        """
+        if not self._history_dates:
+            return
+        dates = Between(min(self._history_dates), max(self._history_dates) + identity.MAX_MOVE_GAP)
+        sites = any_of([Exact("site", site) for site in self._sites])
+        query = all_of(sites, dates, Between(None, since, "fetched"))
+        for earlier, story in self._find_own_duplicates(query):
+            if story.fetched in self._backfill_times and identity.is_moved_duplicate(earlier, story):
+                yield story.id, earlier.id
+
+    def _find_own_duplicates(self, query: Node) -> Iterator[tuple[Story, Story]]:
+        """Yield (duplicate, original) for the duplicates that match, if both are of the same site of this crawl."""
+        copies = self._index.scan(including_hidden(all_of(Exact("is", COPY), query)))
         duplicates = (story for story in copies if story.site in self._sites)
         while batch := list(islice(duplicates, self._batch_size)):
             originals = self._index.get([duplicate.duplicate_of or "" for duplicate in batch])
             for duplicate, original in zip(batch, originals, strict=True):
-                if original is None or original.site != duplicate.site:
-                    continue
-                if identity.is_moved_duplicate(original, duplicate):
-                    yield duplicate.id, original.id
-                elif original.fetched < since <= duplicate.first_seen:
-                    self._urls.note_possible_redirect(original.canonical_url)
+                if original and original.site == duplicate.site:
+                    yield duplicate, original
 
 
 def _replaces_removed(earlier: Story, story: Story) -> bool:

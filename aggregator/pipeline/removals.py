@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from aggregator.drops import Drop, Gone, LoginWall, NotFound, SoftError, TakenDown
 from aggregator.index import Index
-from aggregator.model import Absence, Page, PageRecord
+from aggregator.model import Absence, Page, PageRecord, Story
 from aggregator.revisions.removal import CONFIRMATION_DELAY, merge_absences, removal_time
 from aggregator.text.urls import canonical, story_id
 
@@ -71,6 +71,18 @@ def _store_absences(index: Index, site: str, absences: Mapping[str, Iterable[Abs
             all_absences = merge_absences(story.absences, absences[story.canonical_url])
             stories.append(replace(story, absences=all_absences))
     index.put(stories)
+    for story in stories:
+        _recheck_copies(index, story)
+
+
+def _recheck_copies(index: Index, story: Story) -> None:
+    """Make the other URLs due at which a backfill has found a missing story, because it may have moved there."""
+    urls = {canonical(fetch.page_url) for fetch in story.fetches if fetch.page_url} - {story.canonical_url}
+    missing_at = story.absences[-1].at
+    for record in filter(None, index.get_pages(list(urls))):
+        is_idle = record.story == story.id and record.dead is None and record.next_due is None
+        if is_idle and record.checked and record.checked < missing_at:
+            index.put_pages([replace(record, next_due=missing_at)])
 
 
 def _add_absences(record: PageRecord, absences: Iterable[Absence]) -> PageRecord:

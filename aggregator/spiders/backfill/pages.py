@@ -43,7 +43,7 @@ class BackfillPages:
     """
 
     def __init__(self, spider: Site, run: Run, report: BackfillReport, send: Send) -> None:
-        self.turns = TurnTaker(spider, run, self._count_interrupted)
+        self.turns = TurnTaker(spider, run, self._count_turn)
         self.batch: dict[str, DiscoveredStory] = {}  # the pages that are on their way, by canonical URL
         self._spider = spider
         self._counts = run.counts_for(spider.name)
@@ -206,10 +206,12 @@ class BackfillPages:
         records = [record or story.record for record, story in zip(stored, batch.values(), strict=True)]
         return [replace(record, last_failure=self._failures.get(record.url, "")) for record in records]
 
-    def _count_interrupted(self) -> None:
+    def _count_turn(self) -> None:
+        """Count the pages of an interrupted batch, and correct the count for the stories that the turn has merged."""
         for record in self._read_results():
             if record.outcome or record.last_failure:
                 self._tally.add(record)
+        self._tally.discount_merged(self._run.index)
 
     async def _check_site(self, records: Sequence[PageRecord]) -> None:
         """If the site has stopped giving us its pages, wait for it, and finally raise BackfillStopped."""

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from aggregator.index import Index
 from aggregator.model import PageRecord
 from aggregator.operations.backfill_report import BackfillReport
 from aggregator.pipeline.backfill import CUT, find_outcome
@@ -35,6 +36,7 @@ class Tally:
         self._report = report
         self._urls: set[int] = set()
         self._stories: set[int] = set()
+        self._fetched: list[PageRecord] = []  # with the stories that the end of the turn may merge
 
     def __contains__(self, record: PageRecord) -> bool:
         return self.has_url(record.url)
@@ -62,10 +64,25 @@ class Tally:
         elif outcome == "dropped":
             self._report.dropped += 1
 
+    def discount_merged(self, index: Index) -> None:
+        """Count those stories only once that have been merged since the last call. Raises IndexUnavailable."""
+        records, self._fetched = self._fetched, []
+        for record, story in zip(records, index.get([record.story or "" for record in records]), strict=True):
+            if story is None or story.id == record.story:
+                continue
+            if hash(story.id) not in self._stories:
+                self._stories.add(hash(story.id))
+            elif record.published is None:
+                self._report.undated -= 1
+            elif not is_plainly_older(record.published, self._report.since):
+                self._report.remove_story(max(record.published, self._report.since))
+
     def _add_story(self, record: PageRecord) -> None:
         if hash(record.story) in self._stories:
             return
         self._stories.add(hash(record.story))
+        if record.checked and record.checked >= self._report.began:
+            self._fetched.append(record)
         if record.published is None:
             self._report.undated += 1
         elif is_plainly_older(record.published, self._report.since):
