@@ -13,3 +13,8 @@ BUSY_STATUS = re.compile(r"http (?:429|5\d\d)")
 SERVER_FAILURE = re.compile(f"{BUSY_STATUS.pattern}|robots unreachable|{PAUSED}")
 # A bad certificate or robots.txt usually stays until somebody repairs it.
 TEMPORARY_FAILURES = (HOST_FAILURES | {"cut off"}) - {"tls", "robots unreachable"}
+REDIRECT_LOOP = "redirect loop"
+# These usually stay, and say nothing about the site's other pages. Not "http 403", which may be a block.
+LINK_FAULTS = frozenset(
+    {"http 404", "http 410", "robots", "search=no", "forbidden address", "too large", REDIRECT_LOOP}
+)

@@ -13,7 +13,7 @@ from scrapy.spidermiddlewares.httperror import HttpError
 from twisted.python.failure import Failure
 
 from aggregator.fetch.failures import FetchError
-from aggregator.fetch.reason_groups import BUSY_STATUS, TEMPORARY_FAILURES
+from aggregator.fetch.reason_groups import BUSY_STATUS, HOST_FAILURES, REDIRECT_LOOP, TEMPORARY_FAILURES
 
 SUCCESS = range(200, 300)  # some servers send 201 or 206 instead of 200
 REASONS: tuple[tuple[type[BaseException], str], ...] = (
@@ -25,12 +25,17 @@ REASONS: tuple[tuple[type[BaseException], str], ...] = (
     (NotSupported, "scheme"),
 )
 # Scrapy raises IgnoreRequest for all of these, so only the message tells them apart.
-IGNORED: tuple[tuple[str, str], ...] = (("max redirections", "redirect loop"), ("offsite", "off site"))
+IGNORED: tuple[tuple[str, str], ...] = (("max redirections", REDIRECT_LOOP), ("offsite", "off site"))
 
 
 def is_temporary(reason: str) -> bool:
     """Whether a request that failed for this reason will probably work later."""
     return reason in TEMPORARY_FAILURES or bool(BUSY_STATUS.fullmatch(reason))
+
+
+def may_pass(reason: str) -> bool:
+    """Whether a failure is temporary, or the whole host's, so that the same request may work later."""
+    return is_temporary(reason) or reason in HOST_FAILURES
 
 
 def failure_reason(failure_or_status: Failure | BaseException | int) -> str:

@@ -4,12 +4,10 @@ import shlex
 from collections import Counter
 
 from aggregator.drops import Consent
-from aggregator.fetch.reason_groups import BUSY_STATUS, NETWORK_FAILURES
+from aggregator.fetch.reason_groups import BUSY_STATUS, LINK_FAULTS, NETWORK_FAILURES
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import MIN_PLACEHOLDER_PAGES, site_state, site_status
 from aggregator.operations.site_summary import format_advice, format_reasons, format_state
-
-LINK_FAULTS = frozenset({"http 404", "http 410", "robots", "search=no", "forbidden address", "too large"})
 
 
 def describe_failed_crawl(site: str, counts: CrawlCounts, *, has_response: bool = True) -> str:

@@ -8,6 +8,7 @@ from urllib.parse import urljoin
 from scrapy import signals
 
 from aggregator.errors import ArchiveFull, IndexUnavailable, describe_error
+from aggregator.fetch.reason_groups import REDIRECT_LOOP
 from aggregator.model import PageRecord
 from aggregator.operations.backfill_report import BackfillReport
 from aggregator.pipeline.item import Item
@@ -73,6 +74,7 @@ class Backfill:
                 if await self._run.start_workers():
                     await self._read_sources()
                     await self.pages.retry_failed()
+                    await self._check_for_block()
                     self.report.stopped = ""
             except BackfillStopped as stop:
                 self.report.stopped = str(stop)
@@ -109,6 +111,13 @@ class Backfill:
         await self._fill_gaps([source for source in guesses if source not in apis], needs_listing=not has_reached_day)
         if not self._counts.sources:
             raise BackfillStopped(f"no list could be read; see why with `aggregator sites check {self._spider.name}`")
+
+    async def _check_for_block(self) -> None:
+        """Ask for another run if the site seems to refuse all pages. Some do so with endless redirects."""
+        report = self.report
+        has_only_loops = REDIRECT_LOOP in report.failed and not (report.days or report.undated or report.too_old)
+        if not report.is_worth_retry:
+            report.is_worth_retry = has_only_loops or await self.pages.may_be_blocked(self._lists.is_served)
 
     async def _search_home(self) -> list[Source]:
         """Return the feeds on the home page, the usual places of sitemaps, and the home page as a listing."""

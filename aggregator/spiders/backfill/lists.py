@@ -10,8 +10,8 @@ from typing import TypeVar
 from scrapy.http import Response
 
 from aggregator.errors import AggregatorError
-from aggregator.fetch.reason_groups import HOST_FAILURES
-from aggregator.fetch.reasons import is_temporary
+from aggregator.fetch.reason_groups import LINK_FAULTS
+from aggregator.fetch.reasons import may_pass
 from aggregator.operations.backfill_report import BackfillReport
 from aggregator.pipeline.run import Run
 from aggregator.spiders.backfill.periods import estimate_story_date, is_plainly_older
@@ -38,7 +38,7 @@ class ListFailed(AggregatorError):
     @property
     def may_pass(self) -> bool:
         """Whether the list may be there, and readable later."""
-        return is_temporary(str(self)) or str(self) in HOST_FAILURES
+        return may_pass(str(self))
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,6 +96,14 @@ class ListReader:
         sitemap = await self._parse(parser, response, limit)
         self._spider.detect_move(url, response.url, sitemap.links)
         return sitemap
+
+    async def is_served(self, url: str) -> bool:
+        """Return whether the site answers a request for a page with it, or says that it is gone."""
+        try:
+            await self._download(url)
+        except ListFailed as failure:
+            return str(failure) in LINK_FAULTS
+        return True
 
     async def select_stories(self, links: Sequence[Link], source: Source) -> list[Link]:
         """Return the links that lead to this site's stories, and are not plainly older than the day."""

@@ -9,9 +9,10 @@ from datetime import UTC, datetime
 
 from scrapy import signals
 
-from aggregator.drops import NoText, TakedownRequested
+from aggregator.drops import Consent, EmptyPage, NoText, SoftError, TakedownRequested
 from aggregator.fetch.failures import CrawlerBlocked, HostSkipped
-from aggregator.model import PageRecord
+from aggregator.fetch.throttle import MAX_BLOCKED
+from aggregator.model import HEADLINE, PageRecord
 from aggregator.operations.backfill_report import BackfillReport
 from aggregator.pipeline.backfill import needs_fetch
 from aggregator.pipeline.run import Run
@@ -28,6 +29,7 @@ from aggregator.text.urls import canonical, story_id
 MAX_FAILURES_IN_A_ROW = 30  # of pages; the site is then down, or refuses us
 IDLE_POLL_S = 0.05
 NOT_SENT = frozenset({HostSkipped.reason, CrawlerBlocked.reason})
+_FAILURES_WITH_STATUS_200 = frozenset({Consent.reason, EmptyPage.reason, SoftError.reason})
 
 Send = Callable[[PageRecord], Awaitable[None]]  # gives Scrapy the request for a page
 
@@ -52,7 +54,8 @@ class BackfillPages:
         self._since = report.since
         self._refetch_days: float = getattr(spider, "refetch_days", 0.0)
         self._began = report.began
-        self._tally = Tally(report)
+        self._tally = Tally(report, spider.config.max_failures)
+        self._served_url = ""  # of a page that the site gave us before
         self._failed_earlier: dict[str, DiscoveredStory] = {}  # by canonical URL
         self._failures: dict[str, str] = {}  # the reason for each page of the current batch that has failed
         self._failures_in_a_row = 0
@@ -91,7 +94,21 @@ class BackfillPages:
     def count_untried(self) -> None:
         """Count the failures of earlier runs that this one has not got to."""
         for story in self._failed_earlier.values():
-            self._tally.add(story.record)
+            self._count(story.record)
+
+    async def may_be_blocked(self, is_served: Callable[[str], Awaitable[bool]]) -> bool:
+        """Return whether the pages that have failed again may mean that the site gives us none at all.
+
+        is_served: requests a URL. If several pages have failed, it is asked for one that we got before.
+        """
+        lasting = self._tally.lasting
+        if not self._served_url:
+            return bool(lasting)
+        if lasting.total() < MAX_BLOCKED:
+            return False
+        if sum(lasting[reason] for reason in _FAILURES_WITH_STATUS_200) >= MAX_FAILURES_IN_A_ROW:
+            return True  # a status would show nothing
+        return not await is_served(self._served_url)
 
     async def record_failure(self, record: PageRecord, reason: str) -> None:
         """Note that a page could not be fetched, without making it due for the ordinary crawls."""
@@ -100,6 +117,10 @@ class BackfillPages:
             outcome = record.outcome if record.story else None
             failed = replace(record, failures=record.failures + 1, last_failure=reason, outcome=outcome)
             await self._run.write_record(replace(failed, checked=datetime.now(UTC)))
+
+    def _count(self, record: PageRecord) -> None:
+        earlier = self._failed_earlier.get(record.url)
+        self._tally.add(record, find_failure(earlier.record) if earlier else "")
 
     async def _fetch_again(self, links: Sequence[Link]) -> None:
         size = self._spider.config.max_stories_per_crawl
@@ -131,6 +152,8 @@ class BackfillPages:
             record = records[url]
             if story:
                 records[url] = replace(record, story=story.id, published=story.published)
+                if not self._served_url and story.kind != HEADLINE and record.story and self._spider.is_ours(url):
+                    self._served_url = record.address or record.url
             elif self.turns.takedowns.has(self._spider.name, url):
                 records[url] = replace(record, story=None, outcome=TakedownRequested.reason, rejection=None)
             elif record.story:  # retention has deleted it
@@ -172,7 +195,7 @@ class BackfillPages:
         self.batch.clear()
         self._failures.clear()
         for record in records:
-            self._tally.add(record)
+            self._count(record)
         await self._check_site(records)
         return {record.url: record for record in records}
 

@@ -1,7 +1,11 @@
 """Counts each listed page once in the report of a backfill, by its record in the page log."""
 
+from collections import Counter
 from datetime import datetime
+from math import inf
 
+from aggregator.fetch.reason_groups import LINK_FAULTS
+from aggregator.fetch.reasons import may_pass
 from aggregator.index import Index
 from aggregator.model import PageRecord
 from aggregator.operations.backfill_report import BackfillReport
@@ -9,8 +13,7 @@ from aggregator.pipeline.backfill import CUT, find_outcome
 from aggregator.spiders.backfill.periods import is_plainly_older
 
 DEAD_LINK = "not found"  # although the status is 200
-# These failures usually stay, and say nothing about the site's other pages.
-FINAL_FAILURES = frozenset({"http 404", "http 410", DEAD_LINK, "robots", "search=no", "off site", CUT})
+FINAL_FAILURES = LINK_FAULTS | {DEAD_LINK, "off site", CUT}  # with those that only the response shows
 
 
 def find_failure(record: PageRecord) -> str:
@@ -30,9 +33,15 @@ def find_date(record: PageRecord) -> datetime | None:
 
 
 class Tally:
-    """Adds pages to a report. It remembers only hashes, because an archive may have a million URLs."""
+    """Adds pages to a report. It remembers only hashes, because an archive may have a million URLs.
 
-    def __init__(self, report: BackfillReport) -> None:
+    max_failures: the number of runs after which even a page's temporary failure counts as lasting.
+    lasting: by reason, the pages that have failed again as in an earlier run, and so ask for no further one.
+    """
+
+    def __init__(self, report: BackfillReport, max_failures: float = inf) -> None:
+        self.lasting: Counter[str] = Counter()
+        self._max_failures = max_failures
         self._report = report
         self._urls: set[int] = set()
         self._stories: set[int] = set()
@@ -45,8 +54,8 @@ class Tally:
         """Return whether the page at a canonical URL has been counted."""
         return hash(url) in self._urls
 
-    def add(self, record: PageRecord) -> None:
-        """Count a page, unless it or its story has been counted."""
+    def add(self, record: PageRecord, earlier_failure: str = "") -> None:
+        """Count a page, unless it or its story has been counted. earlier_failure: its reason in an earlier run."""
         if record in self:
             return
         self._urls.add(hash(record.url))
@@ -57,8 +66,7 @@ class Tally:
             self._report.too_old += 1
             self._report.has_older = True
         elif outcome == "failed":
-            self._report.failed[find_failure(record)] += 1
-            self._report.is_worth_retry |= find_failure(record) not in FINAL_FAILURES
+            self._add_failure(record, earlier_failure)
         elif outcome == "quarantined":
             self._report.quarantined += 1
         elif outcome == "dropped":
@@ -76,6 +84,17 @@ class Tally:
                 self._report.undated -= 1
             elif not is_plainly_older(record.published, self._report.since):
                 self._report.remove_story(max(record.published, self._report.since))
+
+    def _add_failure(self, record: PageRecord, earlier_failure: str) -> None:
+        reason = find_failure(record)
+        self._report.failed[reason] += 1
+        if reason in FINAL_FAILURES:
+            return
+        is_hopeless = not may_pass(reason) or record.failures >= self._max_failures
+        if reason == earlier_failure and is_hopeless:
+            self.lasting[reason] += 1
+        else:
+            self._report.is_worth_retry = True
 
     def _add_story(self, record: PageRecord) -> None:
         if hash(record.story) in self._stories:
