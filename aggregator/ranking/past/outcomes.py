@@ -1,6 +1,7 @@
 """Finds what became of old news, whenever that was reported, by the rules of `overtaking`."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple
@@ -11,6 +12,7 @@ from aggregator.index.base import Index, Search
 from aggregator.model import Story
 from aggregator.query import states
 from aggregator.query.nodes import Between, Exact, Node, Not, Words, all_of, any_of
+from aggregator.query.parties import match_news
 from aggregator.ranking.developments import reverses
 from aggregator.ranking.events import NOT_WITHDRAWN
 from aggregator.ranking.headline import topic_words
@@ -18,12 +20,11 @@ from aggregator.ranking.overtaking import CASES, EARLIER_STEPS, find_overtaking
 from aggregator.ranking.past.filler import is_filler
 from aggregator.ranking.past.reading import find_events, in_order, read_ends, run_searches
 from aggregator.ranking.wording import has_wording, stems
-from aggregator.text.wordlists import read_list
+from aggregator.text.wordlists import read_sections
 
-MAX_CANDIDATES = 30  # for one headline, the first that have the words of an outcome
+MAX_CANDIDATES = 15  # of one search
 SAME_OUTCOME = timedelta(days=3)
-_OUTCOME_WORDS = read_list(Path(__file__).parents[1] / "data" / "outcomes.txt")
-HAS_OUTCOME_WORD = any_of(Words(words, "title") for words in _OUTCOME_WORDS)
+_OUTCOME_WORDS = read_sections(Path(__file__).parents[1] / "data" / "outcomes.txt")
 
 
 class Aftermath(NamedTuple):
@@ -47,12 +48,11 @@ def find_aftermaths(index: Index, shown: Sequence[Story], hidden: Collection[str
     """Return what followed each of these stories, by its id. hidden: sites to leave out."""
     quotable = match_quotable(hidden)
     events = read_ends(index, quotable, find_events(index, quotable, {story.event_id for story in shown}))
-    searches = [Search(all_of(quotable, _match_candidates(story)), "oldest", MAX_CANDIDATES) for story in shown]
-    aftermaths = {}
-    for story, candidates in zip(shown, run_searches(index, searches), strict=True):
-        stories = in_order([*events.get(story.event_id, ()), *candidates])
-        aftermaths[story.id] = judge_aftermath(story, stories)
-    return aftermaths
+    searches = [(story, search) for story in shown for search in _list_searches(story, quotable)]
+    candidates = {story.id: list(events.get(story.event_id, ())) for story in shown}
+    for (story, _), stories in zip(searches, run_searches(index, [search for _, search in searches]), strict=True):
+        candidates[story.id] += stories
+    return {story.id: judge_aftermath(story, in_order(candidates[story.id])) for story in shown}
 
 
 def match_quotable(hidden: Collection[str]) -> Node:
@@ -112,25 +112,43 @@ def _denies_in_headline(later: Story, shown: Story) -> bool:
     return denies(later, shown) and reverses(later, shown) and _is_same_case(later, shown)
 
 
-def _match_candidates(shown: Story) -> Node:
-    """Match the later stories on the same matter that may undo a headline, and those that report its next step."""
-    matters = {HAPPENINGS[kind].matter for kind in shown.happenings} - {""}
-    kinds = [*shown.happenings, *(kind for kind, happening in HAPPENINGS.items() if happening.matter in matters)]
-    same_matter: list[Node] = [Exact("cluster", shown.event_id)]
-    if shown.thread:
-        same_matter.append(Exact("thread", shown.thread))
-    same_matter += _match_happenings(shown, kinds)
+def _list_searches(shown: Story, quotable: Node) -> Iterator[Search]:
+    """Yield a search for each kind of outcome, because many outlets' denials would crowd out one acquittal."""
+
+    def search(*conditions: Node) -> Search:
+        return Search(all_of(quotable, Between(shown.time), *conditions), "oldest", MAX_CANDIDATES)
+
+    people = any_of(Exact("about", id) for id in shown.subject_ids)
+    same_matter = _match_same_matter(shown, people)
+    yield search(same_matter, _match_words("denial"))
+    yield search(same_matter, _match_words("cancellation"))
+    if CASES.intersection(shown.happenings):
+        settlements = search(people if shown.subject_ids else same_matter, _match_words("settlement"))
+        yield settlements
+        yield replace(settlements, sort="newest")
 
     steps = [kind for kind, earlier in EARLIER_STEPS.items() if set(earlier) & set(shown.happenings)]
     if "health" in shown.happenings:
         steps.append("death")
-    undoing = all_of(any_of(same_matter), HAS_OUTCOME_WORD)
-    return all_of(Between(shown.time), any_of([undoing, *_match_happenings(shown, steps)]))
+    if steps and shown.subject_ids:
+        yield search(people, _match_happenings(steps), any_of(map(match_news, steps)))
 
 
-def _match_happenings(shown: Story, kinds: Collection[str]) -> list[Node]:
-    """Match the stories in which such a happening is that of somebody whom *shown* is about."""
-    if not kinds or not shown.subject_ids:
-        return []
-    people = any_of(Exact("about", id) for id in shown.subject_ids)
-    return [all_of(people, any_of(Exact("happening", kind) for kind in sorted(set(kinds))))]
+def _match_same_matter(shown: Story, people: Node) -> Node:
+    """Match the stories of its event and its thread, and those in which its people have a related happening."""
+    parts: list[Node] = [Exact("cluster", shown.event_id)]
+    if shown.thread:
+        parts.append(Exact("thread", shown.thread))
+    if shown.happenings and shown.subject_ids:
+        matters = {HAPPENINGS[kind].matter for kind in shown.happenings} - {""}
+        kinds = [kind for kind in HAPPENINGS if kind in shown.happenings or HAPPENINGS[kind].matter in matters]
+        parts.append(all_of(people, _match_happenings(kinds)))
+    return any_of(parts)
+
+
+def _match_happenings(kinds: Sequence[str]) -> Node:
+    return any_of(Exact("happening", kind) for kind in kinds)
+
+
+def _match_words(section: str) -> Node:
+    return any_of(Words(words, "title") for words in _OUTCOME_WORDS[section])

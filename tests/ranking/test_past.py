@@ -1,0 +1,69 @@
+"""Main headlines, and what became of their news."""
+
+import pytest
+
+from aggregator.query.nodes import Everything
+from aggregator.ranking.past.filler import is_round_up
+from aggregator.ranking.past.headlines import find_main_headlines
+from aggregator.ranking.past.outcomes import find_later_headlines
+from aggregator.ranking.past.reading import MAX_EVENT_STORIES, find_events, read_ends
+from tests.support.past_year import CHARGE, DIVORCE, DROPPED, HER, HIM, OTHERS, make_event, store, story_id
+
+SUED = f"{HIM} sued for fraud by his former manager"
+
+
+@pytest.mark.parametrize(
+    ("first", "later", "is_shown"),
+    [
+        (CHARGE, DROPPED, True),
+        (CHARGE, f"{HIM} acquitted of fraud", True),
+        (CHARGE, f"{HIM} found not guilty of fraud", True),
+        (CHARGE, f"Judge dismisses fraud case against {HIM}", True),
+        (SUED, f"{HIM} settles with his former manager", True),
+        (f"{HER} and {HIM} are engaged", f"{HER} and {HIM} call off their engagement", True),
+        (f"{HER} and {HIM} are engaged", f"{HER} and {HIM} split after a year", True),
+        (f"{HIM} in hospital after a stroke", f"{HIM} dies at the age of 80", True),
+        (DIVORCE, f"{HER} and {HIM} finalize their divorce", True),
+        (SUED, DROPPED, False),
+        (SUED, f"{HIM} settles lawsuit over a garden fence", False),
+        (CHARGE, f"{HER} fraud charges dropped by prosecutors", False),
+        (CHARGE, f"{HIM} cancels a concert", False),
+    ],
+)
+def test_the_outcome_of_the_same_matter_is_found_in_another_event(index, first, later, is_shown):
+    store(index, [*make_event("2025-03-01", first), *make_event("2025-09-01", later)])
+    found = find_later_headlines(index, index.get([story_id(first)]))
+    assert [story.title for story in found.values()] == [later] * is_shown
+
+
+def test_an_outcome_is_found_behind_many_stories_that_have_its_words(index):
+    denials = make_event("2025-04-01", f"{HIM} denies the fraud charges in court", 70)
+    store(index, [*make_event("2025-03-01", CHARGE), *denials, *make_event("2025-09-01", DROPPED)])
+    assert find_later_headlines(index, index.get([story_id(CHARGE)]))[story_id(CHARGE)].title == DROPPED
+
+
+def test_a_denial_of_the_same_day_stands_beneath_the_news(index):
+    denial = f"{HER} denies that she files for divorce from {HIM}"
+    store(index, [*make_event("2025-03-01", DIVORCE, 4), make_event("2025-03-01", denial, 6, event=DIVORCE)[-1]])
+    (main,) = find_main_headlines(index, Everything(), [story_id(DIVORCE)]).values()
+    assert main.title == DIVORCE
+    assert find_later_headlines(index, [main])[main.id].title == denial
+
+
+def test_only_the_ends_of_a_large_event_are_read(index):
+    store(index, make_event("2025-03-01", DIVORCE, 50))
+    (stories,) = read_ends(index, Everything(), find_events(index, Everything(), [story_id(DIVORCE)])).values()
+    assert (len(stories), stories[0].site, stories[-1].site) == (MAX_EVENT_STORIES, "outlet0", "outlet49")
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"),
+    [
+        (f"{HER}, {HIM} and {OTHERS[0]} lead the stars in tweed", True),
+        (f"{HER} opens a small bakery; {HIM} sells his old boat", True),
+        (f"{HER}, {HIM} announce their divorce", False),
+        (f"{HER} is leaving the show, {HIM} says", False),
+    ],
+)
+def test_a_round_up_has_the_news_of_several_people(title, expected):
+    assert is_round_up(*make_event("2025-03-01", title)) is expected

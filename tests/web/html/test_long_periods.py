@@ -1,0 +1,142 @@
+"""Searches and the front page for a long period, on every kind of index."""
+
+import json
+
+import pytest
+
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.past_year import (
+    CANCELLED,
+    CHARGE,
+    DIVORCE,
+    DROPPED,
+    HER,
+    OTHERS,
+    TOUR,
+    YEAR,
+    make_event,
+    make_year,
+    store,
+)
+from tests.support.web import get_json, get_page, get_text, list_headlines, list_titles
+
+
+@pytest.fixture(scope="module", params=BACKENDS)
+def year(request, tmp_path_factory):
+    with open_filled_index([], request, tmp_path_factory) as index:
+        yield store(index, make_year())
+
+
+@pytest.fixture(scope="module", params=BACKENDS)
+def crowded(request, tmp_path_factory):
+    """More large deaths than one ranking reads, one of them in two events, and some smaller news."""
+    stories = make_event("2025-02-01", f"{OTHERS[0]} dead at 80 after a long illness", 31)
+    stories += make_event("2025-02-03", f"Singer {OTHERS[0]} has died at his home", 31)
+    for number, name in enumerate(OTHERS[1:48]):
+        stories += make_event(f"2025-{number % 12 + 1:02}-10", f"{name} dies at the age of 80", 30)
+    for number, name in enumerate(OTHERS[48:60]):
+        stories += make_event(f"2025-{number + 1:02}-20", f"{name} wins the prize of the harbour", 3)
+    with open_filled_index([], request, tmp_path_factory) as index:
+        yield store(index, stories)
+
+
+def list_all_pages(client, path):
+    page = get_page(client, path)
+    headlines = list_headlines(page) + [get_text(link) for link in page.cssselect(".rest li > a")]
+    following = page.cssselect("a[rel=next]")
+    return headlines + (list_all_pages(client, following[0].get("href")) if following else [])
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        f"/search?celebrity=odalys-merrowick&{YEAR}",
+        f"/search?q={HER} in 2025",
+        f"/search?q={HER} published:2025",
+        f"/search?q={HER} before 2026",
+        f"/search?q={HER} 2025",
+        f"/search?q=2025 {HER}",
+        "/search?q=top stories of 2025",
+        f"/search?q=top stories&{YEAR}",
+        "/search?q=divorce in 2025",
+        f"/?{YEAR}",
+        f"/?celebrity=odalys-merrowick&{YEAR}",
+        "/?day=2025-03-14",
+        "/?since=2025-03-12&until=2025-03-15",
+    ],
+)
+def test_the_biggest_news_comes_first_under_its_main_headline(year, path):
+    assert list_headlines(get_page(year, path))[0] == DIVORCE
+
+
+def test_the_list_of_people_has_their_main_news(year):
+    assert get_text(get_page(year, f"/celebrities?{YEAR}").cssselect(".roster a.serif")[0]) == DIVORCE
+
+
+def test_a_name_alone_begins_with_the_latest_news(year):
+    assert list_headlines(get_page(year, f"/search?q={HER}"))[0] == CANCELLED
+
+
+@pytest.mark.parametrize("path", ["/", "/?found_since=2025-01-01"])
+def test_history_stays_out_unless_its_days_are_named(year, path):
+    page = get_page(year, path)
+    assert list_headlines(page) == []
+    assert "no stories yet" not in get_text(page)
+
+
+@pytest.mark.parametrize("path", ["/search?q=top stories of 2025", f"/?{YEAR}"])
+def test_what_overtook_the_news_is_a_second_line_even_after_the_period(year, path):
+    cards = get_page(year, path).cssselect("article.event")
+    later = {get_text(card.find(".//h2")): get_text(line) for card in cards for line in card.cssselect(".later q")}
+    assert later == {TOUR: CANCELLED, CHARGE: DROPPED}
+
+
+def test_a_hidden_outlet_gives_way_to_the_main_news_of_another(index):
+    client = store(index, make_year())
+    client.post("/reader", data={"hidden": "+outlet0"})
+    for path in (f"/?{YEAR}", f"/search?q={HER} in 2025"):
+        page = get_page(client, path)
+        assert list_headlines(page)[0] == DIVORCE
+        assert CANCELLED not in get_text(page)
+
+
+def test_programs_get_the_new_order_only_with_top(year):
+    usual, top = (get_json(year, "/search", q=f"{HER} in 2025", sort=sort) for sort in ("relevance", "top"))
+    assert "tortoise" in list_titles(usual)[0]
+    assert list_titles(top)[0] == DIVORCE
+    assert top["total"] == usual["total"]
+    assert get_json(year, "/clusters", since="2025", until="2025", sort="top")[0]["headline"] == DIVORCE
+
+
+def test_a_year_stays_a_word_for_programs(year):
+    assert get_json(year, "/search", q=f"{HER} 2025")["matches"] == 1
+
+
+@pytest.mark.parametrize(("words", "found"), [("1974", "album"), ('"2025"', "gala"), ("tweed 2025", "gala")])
+def test_other_numbers_stay_words(year, words, found):
+    page = get_page(year, f"/search?q={HER} {words}")
+    assert found in list_headlines(page)[0]
+    assert "Showing the year" not in get_text(page)
+
+
+def test_the_downloads_and_feeds_of_a_name_and_a_year_have_that_year(year):
+    page = get_page(year, f"/search?q={HER} 2025")
+    assert f'put it in quotes: {HER} "2025"' in get_text(page)
+    rows = year.get(page.cssselect("a[href^='/search.jsonl']")[0].get("href")).text.splitlines()
+    assert get_text(page.cssselect(".tabs b")[0]) == f"{len(rows)} stories" == "46 stories"
+    assert json.loads(rows[0])["title"]["text"] == DIVORCE
+    assert TOUR in year.get(page.cssselect("a[href^='/feeds/search.json']")[0].get("href")).text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", ["/search?q=top stories of 2025", f"/?{YEAR}"])
+def test_half_of_the_top_ten_are_deaths_at_most_and_the_pages_have_each_event_once(crowded, path):
+    headlines = list_all_pages(crowded, path)
+    assert sum("prize" in headline for headline in headlines[:10]) == 5
+    assert len(headlines) == len(set(headlines)) == 61
+
+
+@pytest.mark.slow
+def test_who_died_begins_with_twenty_different_people(crowded):
+    text = " ".join(list_headlines(get_page(crowded, "/search?q=who died in 2025")))
+    assert sum(name in text for name in OTHERS) == 20
