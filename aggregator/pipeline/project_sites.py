@@ -2,10 +2,21 @@
 
 from aggregator.config import Config, project
 from aggregator.pipeline.spider_modules import scan_spiders
+from aggregator.text.urls import find_domain
 
 
-def list_all_sites(config: Config) -> set[str]:
-    """Return the names of the project's sites, including those whose file is broken."""
+def list_all_sites(config: Config) -> dict[str, frozenset[str]]:
+    """Return the project's sites by name, each with the domains that it declares. A broken file declares none."""
     project.activate()
     scan = scan_spiders(config.spider_modules)
-    return {*scan.spiders, *scan.faults}
+    domains = {name: _declared_domains(spider) for name, spider in scan.spiders.items()}
+    return dict.fromkeys(scan.faults, frozenset[str]()) | domains
+
+
+def _declared_domains(spider: type) -> frozenset[str]:
+    spec: object = object.__new__(spider)  # `__init__` may need arguments or a crawler
+    if domains := getattr(spec, "own_domains", ()):
+        return frozenset(domains)
+    urls = [f"https://{domain}" for domain in getattr(spec, "allowed_domains", None) or ()]
+    urls += getattr(spec, "start_urls", None) or ()
+    return frozenset(filter(None, map(find_domain, urls)))

@@ -1,6 +1,8 @@
 """`aggregator forget`."""
 
 import getpass
+import shlex
+from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Annotated
 
@@ -77,7 +79,9 @@ def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: b
     parts = [pluralize(result.stories, "story", "stories"), *(pluralize(count, noun) for noun, count in counts.items())]
     action = "would delete" if dry_run else "deleted"
     print_message(f"{action}: {', '.join(parts)}")
-    if not result.stories and not any(counts.values()):
+    if result.spared:
+        _print_spared(result.spared)
+    elif not result.stories and not any(counts.values()):
         print_message(f"nothing is stored for {takedown.what}; use `aggregator search WORDS` to find a story's URL")
     if result.copies == 1:
         print_message("1 duplicate at another URL remains; forget it by its own URL")
@@ -86,6 +90,14 @@ def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: b
     if result.busy_files:
         names = ", ".join(path.name for path in result.busy_files)
         raise AggregatorError(f"a running crawl still has its pages in {names}; repeat this when the crawl has ended")
+
+
+def _print_spared(counts_by_site: Mapping[str, int]) -> None:
+    total = pluralize(sum(counts_by_site.values()), "story", "stories")
+    print_message(f"spared: {total} that another of your sites has published, or that you have also imported")
+    print_message("to remove those too, forget each by its URL, or delete and block all stories under its site's name:")
+    for site, count in sorted(counts_by_site.items()):
+        print_message(f"  aggregator forget {shlex.quote(sanitize(site))}  # has {count:,} of them")
 
 
 def _undo_takedown(index: Index, takedown: Takedown) -> None:
