@@ -20,6 +20,8 @@ BUSY_STATUSES = (429, 503)
 CONDITIONAL_HEADERS = ("If-None-Match", "If-Modified-Since")
 JITTER = 0.5  # a pause varies by this share, so that many crawlers do not come back at once
 BACKOFF_MAX_S = 60.0
+# A key of `Request.meta`. A further page of a story may be for members, so its refusal says nothing about first pages.
+IS_FURTHER_PAGE = "is_further_page"
 
 
 def retry_after_s(value: bytes | None, now_s: float) -> float | None:
@@ -83,7 +85,7 @@ class Retry:
         """Return the response, or an unconditional retry if it failed and RETRY_TIMES allows one."""
         throttle = self._throttle(request)
         is_conditional = any(name in request.headers for name in CONDITIONAL_HEADERS)
-        if not urlsplit(response.url).path.endswith("robots.txt"):
+        if not urlsplit(response.url).path.endswith("robots.txt") and not request.meta.get(IS_FURTHER_PAGE):
             throttle.track_blocked(response.status in BLOCKED_STATUSES)
         if (is_conditional and response.status == 304) or throttle.is_given_up or not self._has_retries:
             return response

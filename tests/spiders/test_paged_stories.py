@@ -97,3 +97,37 @@ def test_a_page_that_failed_is_added_without_an_edit_and_a_later_edit_is_seen(ru
     assert [text.body for text in story.revisions] == [body_of(1, 2)]
     assert [edit.kind for edit in story.edits] == ["silent"]
     assert [fetch.is_cut for fetch in story.fetches] == [True, False, False]
+
+
+@pytest.mark.parametrize("status", [402, 403])
+def test_refused_further_pages_cost_no_first_page(runner, site, status, monkeypatch):
+    monkeypatch.setattr("aggregator.fetch.throttle.MAX_BLOCKED", 1)
+    paths = [f"{PATH}-at-pier-{letter}" for letter in "abcdefgh"]
+    for number, path in enumerate(paths):
+        site.put(path, make_html(make_paragraphs(number), f"{path}?page=2"))
+        site.responses[f"{path}?page=2"] = MockResponse(b"For members only", status)
+    result = crawl(runner, site, paths)
+    assert (result.counts.new, result.counts.cut) == (len(paths), len(paths))
+    assert not [warning for warning in result.warnings if "skipping a host" in warning]
+
+
+def test_a_gallery_with_a_heading_for_each_slide_may_begin_at_1(runner, site):
+    for number, title in enumerate(("Nova Vale on her ferry", "The cabins", "A new bridge"), 1):
+        html = make_html(make_paragraphs(number), f"{PATH}/{number + 1}/" if number < 3 else "", title)
+        site.put(f"{PATH}/{number}/", html.replace("div>", "article>"))
+    crawl(runner, site, [f"{PATH}/1/"])
+    assert get_story(runner, site, f"{PATH}/1/").body == body_of(1, 2, 3)
+
+
+@pytest.mark.parametrize(("count", "is_list_story"), [(2, False), (3, True)])
+def test_linked_headlines_are_teasers_if_only_the_last_page_has_them(runner, site, count, is_list_story):
+    paths = [*serve(site, "?page={}", count), ""]
+    for number in range(2, count + 1):
+        texts = make_paragraphs(number)
+        cards = "".join(
+            f'<section><h3><a href="/a">On how {text[:34]}</a></h3><p>{text}</p></section>' for text in texts
+        )
+        site.put(paths[number - 1], make_html([], paths[number]).replace("<div>", f"<div>{cards}"))
+    result = crawl(runner, site)
+    assert (make_paragraphs(count)[1] in get_story(runner, site).body) == is_list_story
+    assert any("only teasers" in warning for warning in result.warnings) != is_list_story

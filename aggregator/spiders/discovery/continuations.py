@@ -11,7 +11,8 @@ from lxml.html import builder
 
 from aggregator.model import NOT_OF_THE_PAGE, Media, Page, Story
 from aggregator.reading.body.formatting import MAX_LINK_DENSITY, TEXT_TAGS
-from aggregator.reading.body.pruning import MAX_LABEL_WORDS
+from aggregator.reading.body.other_stories import is_teaser_box
+from aggregator.reading.body.pruning import MAX_LABEL_WORDS, prune
 from aggregator.reading.markup.blocks import Block, count_words, ends_sentence, text_blocks
 from aggregator.spiders.discovery.markup import parse_html
 from aggregator.spiders.discovery.pagination import serialize_page
@@ -36,10 +37,11 @@ class NoContinuation(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Continuation:
-    """What a further page adds to its story."""
+    """What a further page adds to its story. may_be_teasers: it is only linked headlines, each with a summary."""
 
     paragraphs: tuple[str, ...]
     images: tuple[Media, ...]
+    may_be_teasers: bool = False
 
 
 class FirstPage:
@@ -51,6 +53,7 @@ class FirstPage:
         self._story_keys = set(map(comparison_key, split_paragraphs(story)))
         blocks = _split_blocks(_parse(page))
         own_places = {_place(block) for block in blocks if comparison_key(block.text) in self._story_keys}
+        self._own_places = own_places
         self._own_boxes = {box for place in own_places for box in place}
         sentences = (block for block in blocks if ends_sentence(block.text) and block.link_density < MAX_LINK_DENSITY)
         self._other_text_places = set(map(_place, sentences)) - own_places
@@ -78,7 +81,7 @@ class FirstPage:
             has_only_comments = comment_keys and comment_keys.issuperset(_prose_keys(split_paragraphs(story)))
             return NoContinuation.UNRELATED if has_only_comments else NoContinuation.DOUBTFUL
         images = tuple(image for image in story.media if image.kind == "image" and image not in self.story.media)
-        return Continuation(paragraphs, images)
+        return Continuation(paragraphs, images, self._may_be_teasers(root, paragraphs))
 
     def merge(self, continuations: Iterable[Continuation]) -> bytes | None:
         """Return the page in UTF-8 with the continuations after its last paragraph, or None if that is not found."""
@@ -95,6 +98,17 @@ class FirstPage:
             box = box.getparent()
         box[position:position] = [element for each in continuations for element in _to_elements(each)]
         return serialize_page(root)
+
+    def _may_be_teasers(self, root: html.HtmlElement, paragraphs: Sequence[str]) -> bool:
+        """Return whether a page consists of teasers, and none of its prose stands where that of the first page does."""
+        page = prune(root, None)
+        keys = set(_prose_keys(paragraphs))
+        prose = [block for block in page.blocks[:MAX_BLOCKS] if comparison_key(block.text) in keys]
+        if not prose or not self._own_places.isdisjoint(map(_place, prose)):
+            return False
+        around_last = set(prose[-1].node.path())
+        box = next(node for node in prose[0].node.path() if node in around_last)
+        return is_teaser_box(box, page.blocks, page.nodes)
 
     def _is_outside_story(self, block: Block) -> bool:
         """Return whether a block is a comment, or stands where the first page has sentences that are not the story."""

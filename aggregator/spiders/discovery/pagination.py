@@ -46,7 +46,8 @@ def is_wordpress_page(url: str, first_url: str, number: int) -> bool:
     """Return whether *url* adds the number as WordPress does, which no other post has: /2, /page/2 or ?p=7&page=2."""
     story, first_number = _split_page_number(first_url)
     has_own_number = first_number != 1 or _PAGE_NUMBER.search(urlsplit(first_url).path)
-    return not has_own_number and _split_page_number(url) == (story, number)
+    is_first_page = not has_own_number or (first_number == 1 and is_further_page(url, first_url, number))
+    return is_first_page and _split_page_number(url) == (story, number)
 
 
 def merge_pages(url: str, first: bytes, others: Iterable[bytes], content_type: str) -> bytes:

@@ -9,6 +9,7 @@ from scrapy import Request
 from aggregator import drops
 from aggregator.fetch.page_headers import lower_headers
 from aggregator.fetch.reasons import SUCCESS, failure_reason
+from aggregator.fetch.retry import IS_FURTHER_PAGE
 from aggregator.index.takedowns import normalise_url
 from aggregator.model import Page, Story
 from aggregator.pipeline.workers.pool import UnreadablePage
@@ -29,6 +30,7 @@ ReadPage = Callable[[Page], Awaitable[Story]]
 TOO_MANY = "that is the limit for one story"
 NOT_MERGED = "the next page could not be merged"
 TAKEN_DOWN = "the next page was taken down"
+ONLY_TEASERS = "the last page seems to have only teasers of other stories"
 _WALLS_AND_ERRORS = (drops.LoginWall, drops.Consent, drops.SoftError)
 _OTHER_PAGED_KINDS = (drops.Listing, drops.Forum, drops.Product)
 
@@ -128,11 +130,11 @@ class FurtherPages:
                 downloads.wordpress_bodies.append(page.body)
             downloads.urls.append(normalise_url(url))
             count += 1
-        return downloads
+        return _without_final_teasers(downloads)
 
     async def _download(self, url: str, start: Page) -> Page | str:
         """Return a further page of *start*, or the reason why its download has failed."""
-        request = Request(url, headers=self._spider.authorization(url), dont_filter=True)
+        request = Request(url, headers=self._spider.authorization(url), dont_filter=True, meta={IS_FURTHER_PAGE: True})
         try:
             response = await self._spider.crawler.engine.download_async(request)
         except Exception as error:  # noqa: BLE001 - the first page is still a story
@@ -187,6 +189,15 @@ async def read_part(read: ReadPage, page: Page, unwanted: tuple[type[drops.Drop]
         return None
     except drops.Drop as drop:
         return None if isinstance(drop, _WALLS_AND_ERRORS + unwanted) else drop.read
+
+
+def _without_final_teasers(downloads: _Downloads) -> _Downloads:
+    """Leave out the last page if it alone looks like teasers. Several such pages are a list story."""
+    continuations = downloads.continuations
+    if not continuations or [each for each in continuations if each.may_be_teasers] != continuations[-1:]:
+        return downloads
+    has_markup = len(downloads.wordpress_bodies) >= len(continuations)  # extraction then decides, as on a single page
+    return replace(downloads, continuations=continuations[:-1], problem="" if has_markup else ONLY_TEASERS)
 
 
 def _with_body(page: Page, body: bytes, *, parts: int) -> Page:
