@@ -9,7 +9,14 @@ from functools import partial
 from aggregator.clusters.events import EventGrouper
 from aggregator.clusters.window import ClusterInput, StoryWindow
 from aggregator.dedupe import window_file
-from aggregator.dedupe.assignments import Assignment, ClusteredStory, StoryLabels, assignment_of, fallback_profile
+from aggregator.dedupe.assignments import (
+    UNDATED_HISTORY,
+    Assignment,
+    ClusteredStory,
+    StoryLabels,
+    assignment_of,
+    fallback_profile,
+)
 from aggregator.dedupe.duplicates import DuplicateFinder
 from aggregator.dedupe.event_corrections import CorrectableIndex
 from aggregator.dedupe.thread_writer import load_thread_story
@@ -60,12 +67,14 @@ class LoadedStories:
         for duplicate_id in duplicate_ids:
             self._events.detach(duplicate_id)
 
-        originals = {story.id: assignment_of(story) for story in stories if story.id not in duplicate_ids}
+        undated_ids = {story.id for story in stories if _stays_alone(story)} - duplicate_ids
+        ungrouped_ids = duplicate_ids | undated_ids
+        originals = {story.id: assignment_of(story) for story in stories if story.id not in ungrouped_ids}
         entries = self._events.window.stories
         with_terms = [entries[story.id] for story in stories if story.profile and story.id in originals]
         moves = self._events.assign(with_terms, history_ids={story.id for story in stories if story.is_history})
 
-        assignments = []
+        assignments = [Assignment(story_id, story_id, UNDATED_HISTORY) for story_id in sorted(undated_ids)]
         for story_id, stored in originals.items():
             if story_id not in moves:  # a story without terms stays in its cluster
                 assignments.append(replace(stored, duplicate_of=None, duplicate_kind=None))
@@ -74,7 +83,7 @@ class LoadedStories:
             reason = originals[story_id].joined if is_manual else move.reason
             assignments.append(Assignment(story_id, move.event, reason))
         follower_ids = duplicate_ids | self._duplicates.duplicates_of(moves)
-        assignments += map(self._follow_original, follower_ids)
+        assignments += (self._follow_original(story_id, undated_ids) for story_id in follower_ids)
         return assignments
 
     def assign_threads(self, stories: Sequence[Story], assignments: Iterable[Assignment]) -> ThreadChanges:
@@ -105,10 +114,11 @@ class LoadedStories:
         duplicates = [story for story in self._index.get(sorted(duplicate_ids)) if story]
         return [*stories, *duplicates]
 
-    def _follow_original(self, duplicate_id: str) -> Assignment:
+    def _follow_original(self, duplicate_id: str, undated_ids: set[str]) -> Assignment:
         """Return the assignment that puts a duplicate into the cluster of its original."""
         assignment = self._duplicates[duplicate_id]
-        cluster = self._events.event_id(self._duplicates.original_of(duplicate_id))
+        original_id = self._duplicates.original_of(duplicate_id)
+        cluster = original_id if original_id in undated_ids else self._events.event_id(original_id)
         return replace(assignment, cluster=cluster or assignment.cluster)
 
     def _load(self, ids: Iterable[str]) -> None:
@@ -144,6 +154,11 @@ class LoadedStories:
         """Return the ids of a story, its event, its original and its thread, and of its event's pinned thread."""
         pinned_thread = self._pins.get(story.cluster)
         return filter(None, (story.id, story.cluster, story.duplicate_of, thread, pinned_thread))
+
+
+def _stays_alone(story: Story) -> bool:
+    """Return whether a story is undated history that no user has placed. Its `time` is only that of its fetch."""
+    return story.is_history and story.published is None and not assignment_of(story).is_manual
 
 
 def _intern_terms(story: ThreadStory | None) -> ThreadStory | None:

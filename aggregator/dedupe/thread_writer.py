@@ -116,10 +116,10 @@ def load_thread_story(grouper: ThreadGrouper, story: ClusteredStory) -> None:
 def build_thread_story(story: ClusteredStory) -> ThreadStory | None:
     """Return a story in the form in which threading compares it.
 
-    The result is None for a story that is not compared and only follows its event: a duplicate, a promotion, or one
-    without terms to look it up by.
+    The result is None for a story that is not compared and only follows its event: a duplicate, a promotion, undated
+    history, or one without terms to look it up by.
     """
     assignment, labels = story.assignment, story.labels
-    if not story.profile.lookup or assignment.duplicate_of or labels.promotion:
+    if not story.is_compared or labels.promotion:
         return None
     return ThreadStory.build(assignment.id, story.at, story.profile, labels.about, labels.happenings)
