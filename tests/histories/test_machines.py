@@ -1,6 +1,7 @@
 """Another machine, a restored index or an outage repeats no news, and hides no loss."""
 
 import json
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -125,3 +126,30 @@ def test_a_gap_that_no_source_fills_is_noted_for_a_week(history, monkeypatch, ha
     history.crawl()
     assert [site for site, *_ in list_gaps(history.index, datetime.now(UTC))] == ([] if has_sitemap else ["quay"])
     assert not [*list_gaps(history.index, datetime.now(UTC) + timedelta(days=7))]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("pause_days", "periods"), [(5, []), (12, [(1, 12)]), (40, [(1, 31), (32, 40), (1, 9)])])
+def test_the_days_that_files_and_channels_skip_after_a_pause_are_named_once(history, caplog, pause_days, periods):
+    first = history.outlet.publish()
+    history.crawl(DAY + 5)
+    send_digests(history, "first")
+    history.wait(pause_days * DAY)
+    second = history.outlet.publish("Barnaby Thorne")
+    history.crawl(DAY + 5)
+    for _ in range(2):
+        assert send_digests(history, "first") == [[first], [second]]
+    expected = [tuple(str(START.date() + timedelta(days=number)) for number in period) for period in periods]
+    assert re.findall(r"`aggregator digest --since (\S+) --date (\S+)`", caplog.text) == expected
+
+
+@pytest.mark.slow
+def test_days_without_news_are_not_named_as_skipped(history, caplog, monkeypatch):
+    monkeypatch.setattr("aggregator.watch.digests.MAX_BACKLOG", timedelta(days=1))
+    for has_news in (True, False, False, False, True):
+        if has_news:
+            history.outlet.publish()
+        history.crawl(DAY + 5)
+        digests = send_digests(history, "first")
+    assert len(digests) == 2
+    assert "--since" not in caplog.text

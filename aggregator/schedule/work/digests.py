@@ -1,5 +1,6 @@
 """Writes the daily files in DIGEST_DIR: yesterday's digest, and the list of new names."""
 
+import logging
 from datetime import date, datetime, timedelta
 from itertools import islice
 
@@ -13,7 +14,9 @@ from aggregator.search.analytics.newcomers import Proposals
 from aggregator.text import jsonlines
 from aggregator.text.files import save
 from aggregator.watch.digests import DigestService
+from aggregator.watch.skipped_days import describe_skipped_days
 
+log = logging.getLogger(__name__)
 CATCH_UP_DAYS = 7  # missing digests are written for this many past days
 NEWCOMERS_FILE = "newcomers.jsonl"
 MAX_NEWCOMERS = 100
@@ -27,7 +30,7 @@ def write_and_send(index: Index, config: Config, now: datetime) -> str:
     """Write the missing digests, send those that are due, and return a summary. Raises NotSent."""
     index.refresh()
     digests = DigestService(index, config, now)
-    written = [write_html(digests, day) for day in _missing_days(digests)]
+    written = _write_missing(digests)
     deliveries = []
     failures = []
     for outcome in digests.send_due():
@@ -48,6 +51,31 @@ def write_html(digests: DigestService, day: date) -> str:
     html = render(edition, "html", images=config.digest_images, web=config.web_address, name=config.web_name)
     save(path, [html])
     return path.name
+
+
+def _write_missing(digests: DigestService) -> list[str]:
+    """Write the missing digests, name the days that are skipped, and return the parts of the summary."""
+    days = _missing_days(digests)
+    skipped = _find_gap_before(digests, days[0]) if days else None
+    summary = [write_html(digests, day) for day in days]
+    if skipped:
+        log.warning("after a long pause, no digest files are written for %s", describe_skipped_days(*skipped))
+        summary.append("earlier days skipped (see the log)")
+    return summary
+
+
+def _find_gap_before(digests: DigestService, day: date) -> tuple[date, date] | None:
+    """Return the first and the last day between the latest stored digest and *day*, unless that is stored already."""
+    store = DigestStore(digests.config.digest_dir, digests.config.timezone, index=digests.index)
+    path = store.path(day)
+    earlier_paths = [other for other in path.parent.glob("????-??-??.json") if other <= path]
+    if not earlier_paths:
+        return None
+    first_day = date.fromisoformat(max(earlier_paths).stem) + timedelta(days=1)
+    last_day = day - timedelta(days=1)
+    if first_day > last_day or store.load_shared(last_day) is not None:  # another machine has written it
+        return None
+    return first_day, last_day
 
 
 def _missing_days(digests: DigestService) -> list[date]:
