@@ -1,4 +1,4 @@
-"""Removes what news APIs append to a story: the outlet after its headline, and a count after its shortened text."""
+"""Removes what news APIs and feeds append to a story: the outlet after its headline, and the lines after its text."""
 
 import re
 from collections.abc import Callable
@@ -8,12 +8,16 @@ from urllib.parse import urlsplit
 from aggregator.attribution import outlets
 from aggregator.model import Story
 from aggregator.people.tagger import tagger
+from aggregator.pipeline.import_values import parse_body
+from aggregator.reading.feed_summaries import remove_footer, remove_more_link
 from aggregator.text.printable import comparison_key
 from aggregator.text.urls import site_of
 
 MAX_SUFFIX_CHARS = 150
+MAX_SITE_WORDS = 8
 
 _SEPARATOR = re.compile(r" [-–—|] ")
+_MORE_LABEL = re.compile(r"Read [Mm]ore[.…]{0,3}\Z")
 _OMITTED_CHARS = re.compile(r"\[\+?\d+ chars\]\Z")  # NewsAPI writes the plus sign, and GNews doesn't
 
 
@@ -44,6 +48,26 @@ def names_person(outlet_name: str, story: Story, people_file: Path | None) -> bo
     if people.gazetteer.find(outlet_name):  # some names are tagged only with the rest of the story
         return True
     return bool(people.find_listed_people(outlet_name, "", story.language or "en"))
+
+
+def clean_body(body: str, story: Story) -> str:
+    """Return the plain text of another program's record, without what a feed or a news API has appended.
+
+    A record lacks the title of its feed, so the names of its outlet stand in for that.
+    """
+    candidates = [remove_footer(body, story.url, story.title, name) for name in _outlet_keys(story)]
+    body = min(candidates, key=len, default=body)
+    body = remove_more_link(body, story.url)
+    text = strip_omitted_count(parse_body(body))
+    return _strip_plain_footer(text, story.title)
+
+
+def _strip_plain_footer(text: str, title: str) -> str:
+    """Remove WordPress's footer from a summary that was saved without its markup, so that only its words show it."""
+    summary, footer, site = text.rpartition(f"The post {title} appeared first on")
+    if not footer or len(site.split()) > MAX_SITE_WORDS or "\n" in site:
+        return text
+    return _MORE_LABEL.sub("", summary.rstrip()).rstrip()
 
 
 def strip_omitted_count(body: str) -> str:

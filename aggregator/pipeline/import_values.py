@@ -7,6 +7,7 @@ import warnings
 from collections.abc import Iterator, Mapping
 from functools import cache
 from html import unescape
+from html.entities import html5
 from typing import Any
 
 from babel import Locale
@@ -29,6 +30,7 @@ _MISSING_VALUES = frozenset(
 _HTML_TAG = re.compile(
     r"</?(?:p|br|div|span|a|b|i|em|strong|ul|li|h[1-6]|img|figure|blockquote)\b[^<>]*>", re.IGNORECASE
 )
+_ENTITY = re.compile(r"&(?:#[0-9]{1,7};|#[xX][0-9a-fA-F]{1,6};|(?P<name>[a-zA-Z0-9]{2,31};))")
 _SCHEME = re.compile(r"[a-z][a-z0-9+]*://", re.IGNORECASE)
 _WORD = re.compile(r"[^\s_(.,;/-]+")
 _UNDETERMINED_LANGUAGES = ("und", "mul", "zxx")  # ISO 639 codes that name no language
@@ -59,6 +61,18 @@ def html_to_text(text: str) -> str:
     root = html.fromstring(f"<div>{text}</div>")
     paragraphs = [block.text for block in text_blocks(root)]
     return "\n\n".join(paragraphs)
+
+
+def parse_body(text: str) -> str:
+    """Return a text without tags and entities. A plain ampersand stays, as in "Q&A" or "?year=3&section=news"."""
+    if not _HTML_TAG.search(text):
+        text = _ENTITY.sub(_decode_entity, text)
+    return html_to_text(text)
+
+
+def _decode_entity(entity: re.Match[str]) -> str:
+    is_known = entity["name"] is None or entity["name"] in html5
+    return unescape(entity[0]) if is_known else entity[0]
 
 
 def parse_title(value: object) -> str:

@@ -22,12 +22,14 @@ class ParsedRecord:
 
     place: where it is in its file, such as "line 7".
     analysed: the story after READ_STAGES, if a worker has run them.
+    raw_body: its text as the file has it.
     """
 
     place: str
     story: Story
     state: ExportedState | None
     analysed: Story | None = None
+    raw_body: str = ""
 
     def for_analysis(self) -> Story:
         """Return the story as READ_STAGES get it."""

@@ -12,6 +12,7 @@ from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.pipeline.import_suffixes import strip_outlet
+from aggregator.pipeline.import_values import html_to_text
 from aggregator.pipeline.imports import import_files, parse_story
 from aggregator.query.nodes import Everything
 from tests.support.newsroom import NOON
@@ -105,3 +106,42 @@ def test_a_name_that_was_cut_comes_back_without_an_edit(index, tmp_path, monkeyp
     story = import_record(index, tmp_path, record)
     assert [person.name for person in story.people] == ["Tamsin Orrery"]
     assert (story.title, story.revision, story.edits) == (record["title"], 1, ())
+
+
+LINK = f'<a href="{RECORD["url"]}">'
+SUMMARIES = [
+    f"{BODY} Read More... The post {TITLE} appeared first on Ada Lind.",
+    BODY.replace("…", "&hellip;"),
+    BODY.replace("…", "&#8230;"),
+    f"{BODY}\nThe post {TITLE} appeared first on The Tattler.",
+    f'<p>{BODY}</p><p>{LINK}Read more</a></p><p>The post {LINK}{TITLE}</a> appeared first on <a href="/">Ada</a>.</p>',
+]
+
+
+@pytest.mark.usefixtures("small_gazetteer")
+@pytest.mark.parametrize("summary", SUMMARIES)
+def test_a_feeds_summary_is_cleaned_without_an_edit_even_after_release_0_12(index, tmp_path, monkeypatch, summary):
+    record = RECORD | {"title": TITLE, "content": summary}
+    with monkeypatch.context() as old_release:
+        old_release.setattr("aggregator.pipeline.imports.clean_body", lambda body, story: html_to_text(body))
+        assert import_record(index, tmp_path, record).body != BODY
+    for _ in range(2):
+        story = import_record(index, tmp_path, record)
+        assert (story.body, story.revision, story.edits) == (BODY, 1, ())
+
+
+@pytest.mark.parametrize("summary", SUMMARIES)
+def test_the_text_of_our_own_export_is_not_cleaned(summary):
+    assert parse_story(EXPORT | {"content": summary}, "", NOON).body == summary
+
+
+@given(strategies.lists(strategies.sampled_from(["Q&A;", "&section=3", "&notes;", "R&B", "a < b", "x\nTattler"])))
+def test_plain_text_stays_as_it_is(words):
+    text = " ".join(words)
+    assert parse_story(RECORD | {"content": text}, "", NOON).body == text
+
+
+def test_a_final_link_to_another_post_stays():
+    content = 'She sold it to <a href="https://tattler.example/?p=8">Ada Lind</a>.'
+    record = RECORD | {"url": "https://tattler.example/?p=7", "content": content}
+    assert parse_story(record, "", NOON).body == "She sold it to Ada Lind."
