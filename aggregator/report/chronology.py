@@ -9,13 +9,13 @@ from datetime import date, datetime, timedelta
 from functools import partial
 
 from aggregator.clusters.citations import denial_of
-from aggregator.clusters.shown_labels import show_label
+from aggregator.clusters.shown_labels import PLAIN_HEADING, show_label
 from aggregator.index import Index, Search
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.index.prefetch import prefetching
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Exact, Node, all_of
-from aggregator.ranking.events import NOT_WITHDRAWN
+from aggregator.query.nodes import Between, Everything, Exact, Node, all_of
+from aggregator.ranking.events import NOT_WITHDRAWN, latest_time
 from aggregator.ranking.past.milestones import Milestone, find_milestones
 from aggregator.ranking.wording import has_wording
 from aggregator.report.sections import Chronology, ChronologyLine, ChronologyQuote
@@ -26,6 +26,8 @@ from aggregator.text.printable import sanitize
 from aggregator.text.urls import join_url
 
 MAX_DENIALS = 10  # the newest that are read of one event
+# The topic misses some headlines of a ruling.
+LEGAL_NEWS = "(happening:law OR title:(judge OR jury OR charges OR cleared OR settled))"
 REACH_TOLERANCE = timedelta(days=7)  # a site need not have published on the very first day
 
 
@@ -48,7 +50,8 @@ class ChronologyBuilder:
             lines = [self._build_line(milestone, people) for milestone in milestones]
         lines.sort(key=lambda line: line.at)  # a bare date is another time in each zone
         events = len(self.index.top_values(query, "cluster", MAX_BUCKETS))
-        return Chronology(tuple(lines), events, is_count_cut=events == MAX_BUCKETS, reach=self._describe_reach())
+        reach = f"{self._describe_start()} {self._describe_end()}".strip()
+        return Chronology(tuple(lines), events, is_count_cut=events == MAX_BUCKETS, reach=reach)
 
     def _build_line(self, milestone: Milestone, people: Collection[str]) -> ChronologyLine:
         story, later = milestone
@@ -84,7 +87,7 @@ class ChronologyBuilder:
     def _quote_denial(self, shown: Story) -> ChronologyQuote | None:
         """A hidden outlet's denial stays unless another outlet reports one, so that no denied claim stands alone."""
         is_own_denial = shown.evidence and shown.evidence.label == "denial" and shown.evidence.field == "title"
-        if is_own_denial or has_wording(shown.title, "settlement"):
+        if is_own_denial or has_wording(shown.title, "settlement") or has_wording(shown.title, "win"):
             return None  # the event's denials answer the accusation, and not this headline
         denials = {story.id: story for story in self._read_denials(shown)}
         visible = [story for story in denials.values() if story.site not in self.hidden]
@@ -92,13 +95,16 @@ class ChronologyBuilder:
         label = show_label(citation)
         if citation is None or label is None or label.sentence == shown.title:
             return None
-        return self._quote(denials[citation.story], label.heading, label.sentence, is_red=label.is_red)
+        # Over weeks, an event collects denials of details. Only a rumour or an allegation is likely to be their target.
+        is_red = label.is_red and shown.evidence is not None and shown.evidence.label not in ("on_record", "denial")
+        heading = label.heading if is_red else PLAIN_HEADING
+        return self._quote(denials[citation.story], heading, label.sentence, is_red=is_red)
 
     def _quote(self, story: Story, heading: str, text: str, *, is_red: bool = False) -> ChronologyQuote:
         outlet, url = sanitize(self.site_name(story.site)), join_url("", story.url)
         return ChronologyQuote(heading, sanitize(text), outlet, url, story.local_time(self.clock.zone), is_red)
 
-    def _describe_reach(self) -> str:
+    def _describe_start(self) -> str:
         """Return a sentence if some sites' stories begin only after the period does, or else an empty string."""
         if self.period.start is None:
             return ""
@@ -112,6 +118,15 @@ class ChronologyBuilder:
             f"The stored stories of only {reaching} of {pluralize(sites, 'site')} reach back to the start of this "
             "period, so early news may be missing."
         )
+
+    def _describe_end(self) -> str:
+        """Return a sentence if all stored stories end well before the period does, or else an empty string."""
+        now = self.clock.now
+        latest = latest_time(self.index, Everything(), now)
+        if latest is None or latest + REACH_TOLERANCE >= min(self.period.end or now, now):
+            return ""
+        day = latest.astimezone(self.clock.zone)
+        return f"No site has a stored story after {day.day} {day:%B %Y}."
 
     def _count_sites_before(self, end: datetime) -> int:
         return len(self.index.top_values(Between(None, end), "site", MAX_BUCKETS, deduplicated=False))
@@ -128,4 +143,4 @@ def _build_legal_query(story: Story, people: Collection[str], day: date) -> str:
     subjects = [f"celebrity:{id}" for id in story.subject_ids if id in people or not people]
     whose = f"({' OR '.join(subjects)})" if len(subjects) > 1 else "".join(subjects)
     matter = f"thread:{story.thread}" if story.thread else f"cluster:{story.event_id}"
-    return f"{whose or matter} happening:law since:{day}"
+    return f"{whose or matter} {LEGAL_NEWS} since:{day}"

@@ -170,7 +170,7 @@ class Chronology:
     """The timeline of a period's main events, oldest first.
 
     events: the number from which they were chosen. is_count_cut: there may be more than that.
-    reach: a sentence if the stories of some sites begin only after the period does; otherwise empty.
+    reach: sentences if the stored stories begin later than the period or end earlier; otherwise empty.
     """
 
     lines: tuple[ChronologyLine, ...]

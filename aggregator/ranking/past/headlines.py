@@ -16,10 +16,11 @@ from aggregator.ranking.weight import count_outlets, is_major_news
 from aggregator.ranking.wording import has_wording
 
 PEAK = timedelta(hours=24)
+MIN_PEAK_SHARE = 0.75  # of the outlets of the busiest day; a follow-up may have one more than the news itself
 
 
 def choose_main_headline(stories: Sequence[Story], people: Collection[str] = ()) -> Story:
-    """Return the best headline of the first 24 hours with most outlets. stories: one or more, oldest first.
+    """Return the best headline of the first 24 hours with many outlets. stories: one or more, oldest first.
 
     people: the ids of those whom it should name.
     """
@@ -27,8 +28,9 @@ def choose_main_headline(stories: Sequence[Story], people: Collection[str] = ())
         return stories[0]
     naming = prefer_naming(stories, people)
     reports = [story for story in naming if not is_filler(story)] or naming
-    days = ([story for story in reports if first.time <= story.time < first.time + PEAK] for first in reports)
-    peak = max(days, key=count_outlets)
+    days = [[story for story in reports if first.time <= story.time < first.time + PEAK] for first in reports]
+    most_outlets = max(map(count_outlets, days))
+    peak = next(day for day in days if count_outlets(day) >= MIN_PEAK_SHARE * most_outlets)
     best = _choose_among(peak)
 
     # A denial that will stand beneath the news need not replace it.

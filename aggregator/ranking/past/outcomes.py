@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from aggregator.clusters.denials import denies
 from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.happenings.news import own_happenings, title_mentions
 from aggregator.index.base import Index, Search
 from aggregator.model import Story
 from aggregator.query import states
@@ -16,9 +17,10 @@ from aggregator.query.parties import match_news
 from aggregator.ranking.developments import reverses
 from aggregator.ranking.events import NOT_WITHDRAWN
 from aggregator.ranking.headline import topic_words
-from aggregator.ranking.overtaking import CASES, EARLIER_STEPS, find_overtaking
+from aggregator.ranking.overtaking import CASES, EARLIER_STEPS, find_overtaking, reports_win
 from aggregator.ranking.past.filler import is_filler
 from aggregator.ranking.past.reading import find_events, in_order, read_ends, run_searches
+from aggregator.ranking.people import headline_names
 from aggregator.ranking.wording import has_wording, stems
 from aggregator.text.wordlists import read_sections
 
@@ -66,7 +68,7 @@ def judge_aftermath(shown: Story, stories: Sequence[Story]) -> Aftermath:
     earlier = [story for story in stories if story.event_id == shown.event_id and story.time <= shown.time]
     later = [story for story in stories if story.time > shown.time and _has_same_subject(story, shown)]
     reports = [story for story in later if not is_filler(story) and not has_wording(story.title, "reaction")]
-    outcomes = [story for story in reports if find_overtaking(shown, [*earlier, story], shown.time)]
+    outcomes = [story for story in reports if _is_outcome(story, shown, earlier)]
     certain = first_reports([story for story in outcomes if _is_same_case(story, shown)])
     if CASES.intersection(shown.happenings):  # a case has several decisions, and the last one stands
         certain.reverse()
@@ -83,6 +85,10 @@ def first_reports(outcomes: Sequence[Story]) -> list[Story]:
     return distinct
 
 
+def _is_outcome(later: Story, shown: Story, earlier: Sequence[Story]) -> bool:
+    return find_overtaking(shown, [*earlier, later], shown.time) is not None or reports_win(later, shown)
+
+
 def _has_same_subject(later: Story, shown: Story) -> bool:
     if later.event_id == shown.event_id or not shown.subject_ids:
         return True
@@ -90,16 +96,21 @@ def _has_same_subject(later: Story, shown: Story) -> bool:
 
 
 def _is_same_case(later: Story, shown: Story) -> bool:
-    """Across events, legal news must share a telling word. Dropped charges end no lawsuit, nor the other way round."""
+    """Across events, legal news must name the person and share a telling word. No settlement ends a prosecution."""
     if later.event_id == shown.event_id or "law" not in shown.happenings:
         return True
+    if shown.subject_ids and not headline_names(later, shown.subject_ids):
+        return False
     if {_kind_of_case(later), _kind_of_case(shown)} == {"civil", "criminal"}:
         return False
-    return bool((topic_words(later) & topic_words(shown)) - stems("lawsuit suit case court trial"))
+    shared = topic_words(later) & topic_words(shown)
+    telling = shared - stems("lawsuit suit case court trial")
+    is_own_news = "law" in own_happenings(later, shown.subject_ids) or _kind_of_case(later) != "civil"
+    return len(telling) >= (1 if is_own_news else 2)  # one accident can lead to other people's lawsuits too
 
 
 def _kind_of_case(story: Story) -> str:
-    if "lawsuit" in story.happenings:
+    if "lawsuit" in story.happenings or stems("settles settlement") & stems(story.title):
         return "civil"
     return "criminal" if "arrest" in story.happenings or stems("charges") <= stems(story.title) else ""
 
@@ -107,9 +118,17 @@ def _kind_of_case(story: Story) -> str:
 def _denies_in_headline(later: Story, shown: Story) -> bool:
     if not has_wording(later.title, "denial") or has_wording(shown.title, "denial"):
         return False
+    if not _begins_with_subject(later, shown):
+        return False
     if later.event_id == shown.event_id:
         return denies(later, shown) or reverses(later, shown)
     return denies(later, shown) and reverses(later, shown) and _is_same_case(later, shown)
+
+
+def _begins_with_subject(later: Story, shown: Story) -> bool:
+    """A headline that first names somebody whom *shown* doesn't name has that person's denial, of something else."""
+    known = {person.id for person in shown.people}
+    return all(mention.person in known for mention in title_mentions(later)[:1])
 
 
 def _list_searches(shown: Story, quotable: Node) -> Iterator[Search]:
@@ -123,15 +142,19 @@ def _list_searches(shown: Story, quotable: Node) -> Iterator[Search]:
     yield search(same_matter, _match_words("denial"))
     yield search(same_matter, _match_words("cancellation"))
     if CASES.intersection(shown.happenings):
-        settlements = search(people if shown.subject_ids else same_matter, _match_words("settlement"))
+        is_own_case = shown.subject_ids and "split" not in shown.happenings  # its end often lacks the topic
+        settlements = search(people if is_own_case else same_matter, _match_words("settlement"))
         yield settlements
         yield replace(settlements, sort="newest")
 
-    steps = [kind for kind, earlier in EARLIER_STEPS.items() if set(earlier) & set(shown.happenings)]
-    if "health" in shown.happenings:
-        steps.append("death")
+    steps = _list_next_steps(shown)
     if steps and shown.subject_ids:
         yield search(people, _match_happenings(steps), any_of(map(match_news, steps)))
+
+
+def _list_next_steps(shown: Story) -> list[str]:
+    steps = [kind for kind, earlier in EARLIER_STEPS.items() if set(earlier) & set(shown.happenings)]
+    return [*steps, "death"] if "health" in shown.happenings else steps
 
 
 def _match_same_matter(shown: Story, people: Node) -> Node:
@@ -142,7 +165,7 @@ def _match_same_matter(shown: Story, people: Node) -> Node:
     if shown.happenings and shown.subject_ids:
         matters = {HAPPENINGS[kind].matter for kind in shown.happenings} - {""}
         kinds = [kind for kind in HAPPENINGS if kind in shown.happenings or HAPPENINGS[kind].matter in matters]
-        parts.append(all_of(people, _match_happenings(kinds)))
+        parts.append(all_of(people, _match_happenings(kinds + _list_next_steps(shown))))
     return any_of(parts)
 
 

@@ -89,7 +89,9 @@ def test_the_page_says_what_it_leaves_out(year):
     assert "selection from 10 events" in get_text(page)
     assert len(list_headlines(follow(year, page, "Show all events"))) == 10
     assert "only 1 of 30 sites reach back" in get_text(page)
-    assert "reach back" not in get_text(get_page(year, f"{HERS}?since=2025-04"))
+    later = get_text(get_page(year, f"{HERS}?since=2025-04"))
+    assert "reach back" not in later
+    assert "No site has a stored story after 10 January 2026." in later
 
 
 def test_a_companions_count_leads_to_the_stories_about_both(year):
