@@ -14,7 +14,7 @@ from threading import RLock
 from aggregator.archive.runs import ArchiveWriter
 from aggregator.errors import AggregatorError
 from aggregator.operations.takedown.gate import TakedownGate
-from aggregator.pipeline.project_sites import list_all_sites
+from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.pipeline.run_pages import RunPages, RunParts
 from aggregator.pipeline.site_details import SiteDetails
 from aggregator.schedule.crawl_leases import CrawlLeases
@@ -48,7 +48,7 @@ class Turns:
         """
         with self._lock:
             self._leases.hold_site(site)
-            gate = TakedownGate(self._run.index, list_sites=partial(list_all_sites, self._run.config))
+            gate = TakedownGate(self._run.index, list_sites=partial(list_site_domains, self._run.config))
             self.pages[site] = RunPages(self._run, ArchiveWriter(self._run.config.archive_dir), gate)
             self._on_end[site] = on_end
 

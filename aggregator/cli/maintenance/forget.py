@@ -21,7 +21,7 @@ from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.target import unblock_pages
 from aggregator.pipeline.crawl import site_names
-from aggregator.pipeline.project_sites import list_all_sites
+from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.query.nodes import Exact
 from aggregator.query.visibility import including_hidden
 from aggregator.text import urls
@@ -72,7 +72,7 @@ def forget_stories(
 
 
 def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: bool) -> None:
-    sites = list_all_sites(config) if takedown.is_site else ()
+    sites = list_site_domains(config) if takedown.is_site else ()
     with spinner("scanning the archive") as progress:
         result = take_down(config, index, takedown, dry_run=dry_run, progress=progress, project_sites=sites)
     counts = {"note": result.notes, "page": result.pages, "digest": result.digests, "alert": result.alerts}

@@ -16,7 +16,7 @@ from aggregator.config import Config
 from aggregator.index import maintenance, open_configured_index
 from aggregator.operations.takedown.target import repeat_site_takedowns
 from aggregator.pipeline.imports import import_files as import_stories
-from aggregator.pipeline.project_sites import list_all_sites
+from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.pipeline.workers.pool import worker_template
 from aggregator.text.printable import sanitize
 
@@ -174,7 +174,7 @@ def copy_index(
         counts = maintenance.copy_index(config, source, target, progress, merge=into_existing)
         if into_existing:
             with closing(open_configured_index(config, target)) as index:
-                repeat_site_takedowns(index, list_all_sites(config))
+                repeat_site_takedowns(index, list_site_domains(config))
     print_lines([f"copied {counts.stories} stories, {counts.pages} pages and {counts.entries} key-value entries"])
     for error in counts.errors:
         print_message(error)
