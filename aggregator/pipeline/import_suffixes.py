@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 from aggregator.attribution import outlets
 from aggregator.model import Story
 from aggregator.people.tagger import tagger
-from aggregator.pipeline.import_values import parse_body
+from aggregator.pipeline.import_values import html_to_text, parse_body
 from aggregator.reading.feed_summaries import remove_footer, remove_more_link
 from aggregator.text.printable import comparison_key
 from aggregator.text.urls import site_of
@@ -56,7 +56,9 @@ def clean_body(body: str, story: Story) -> str:
     A record lacks the title of its feed, so the names of its outlet stand in for that.
     """
     candidates = [remove_footer(body, story.url, story.title, name) for name in _outlet_keys(story)]
-    body = min(candidates, key=len, default=body)
+    shortest = min(candidates, key=len, default=body)
+    if not html_to_text(body[len(shortest) :]).startswith(story.title):  # a footer begins "The post …" or the like
+        body = shortest
     body = remove_more_link(body, story.url)
     text = strip_omitted_count(parse_body(body))
     return _strip_plain_footer(text, story.title)

@@ -19,6 +19,13 @@ def list_site_domains(config: Config) -> dict[str, frozenset[str]]:
 
 
 def _declared_domains(spider: type) -> frozenset[str]:
+    try:
+        return _read_domains(spider)
+    except Exception:  # noqa: BLE001 - a project's property may raise anything, and must not stop a takedown
+        return frozenset()
+
+
+def _read_domains(spider: type) -> frozenset[str]:
     spec: object = object.__new__(spider)  # `__init__` may need arguments or a crawler
     if domains := getattr(spec, "own_domains", ()):
         return frozenset(domains)

@@ -24,6 +24,8 @@ def take_typed_period(query: str, dates: Between | None, lookup: Lookup, clock: 
     rest, typed = _split_period(query, lookup)
     if typed is None:
         return query, dates
+    if dates is None and typed.start is None:  # it would become a week
+        raise BadInput(f"the period in {query[:200]!r} has no start; name both ends, or a month or a year")
     if dates is None:
         return rest, typed
     if typed.end is None or typed.end > clock.now:  # as in the link of a weekly watch, which ignores "today"

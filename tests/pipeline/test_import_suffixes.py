@@ -145,3 +145,8 @@ def test_a_final_link_to_another_post_stays():
     content = 'She sold it to <a href="https://tattler.example/?p=8">Ada Lind</a>.'
     record = RECORD | {"url": "https://tattler.example/?p=7", "content": content}
     assert parse_story(record, "", NOON).body == "She sold it to Ada Lind."
+
+
+def test_a_sentence_that_repeats_the_headline_and_names_the_outlet_stays():
+    sentence = f"{TITLE} on Sunday, her agent tells The Tattler."
+    assert parse_story(RECORD | {"title": TITLE, "content": f"<p>{sentence}</p>"}, "", NOON).body == sentence

@@ -47,8 +47,19 @@ def find_later_headlines(index: Index, shown: Sequence[Story], hidden: Collectio
 
 
 def find_aftermaths(index: Index, shown: Sequence[Story], hidden: Collection[str] = ()) -> dict[str, Aftermath]:
-    """Return what followed each of these stories, by its id. hidden: sites to leave out."""
-    quotable = match_quotable(hidden)
+    """Return what followed each of these stories, by its id.
+
+    hidden: sites to leave out, unless only they have the outcome of a legal matter. No dropped charge may stand alone.
+    """
+    aftermaths = _read_aftermaths(index, shown, match_quotable(hidden))
+    open_cases = [story for story in shown if "law" in story.happenings and not aftermaths[story.id].outcomes]
+    if hidden and open_cases:
+        unfiltered = _read_aftermaths(index, open_cases, match_quotable(()))
+        aftermaths |= {id: aftermath for id, aftermath in unfiltered.items() if aftermath.outcomes}
+    return aftermaths
+
+
+def _read_aftermaths(index: Index, shown: Sequence[Story], quotable: Node) -> dict[str, Aftermath]:
     events = read_ends(index, quotable, find_events(index, quotable, {story.event_id for story in shown}))
     searches = [(story, search) for story in shown for search in _list_searches(story, quotable)]
     candidates = {story.id: list(events.get(story.event_id, ())) for story in shown}

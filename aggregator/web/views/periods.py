@@ -40,14 +40,15 @@ class ChosenPeriod:
 def choose_period(params: TimeRangeParams, clock: Clock) -> ChosenPeriod | None:
     """Return the period from `since` to `until`, or None without either. Raises BadInput.
 
-    Without `since`, it begins at the last midnight before `until`.
+    Without `since`, it is the day, the month or the year that `until` names.
     """
     between = params.between(clock)
     last_day = _local_day(between.end - ONE_TICK, clock) if between.end else None
     if between.start:
         start = between.start.replace(second=0, microsecond=0)  # so that "3 days ago" can be cached for a minute
     elif last_day:
-        start, _ = clock.span(last_day)
+        midnight, _ = clock.span(last_day)
+        start = min(midnight, clock.since(params.until or ""))
     else:
         return None
     return ChosenPeriod(start, between.end, _local_day(start, clock), last_day)

@@ -1,6 +1,7 @@
 """Searches and the front page for a long period, on every kind of index."""
 
 import json
+from dataclasses import replace
 
 import pytest
 
@@ -61,6 +62,7 @@ def list_all_pages(client, path):
         "/search?q=divorce in 2025",
         f"/?{YEAR}",
         f"/?celebrity=odalys-merrowick&{YEAR}",
+        "/?until=2025",
         "/?day=2025-03-14",
         "/?since=2025-03-12&until=2025-03-15",
     ],
@@ -98,6 +100,13 @@ def test_a_hidden_outlet_gives_way_to_the_main_news_of_another(index):
         page = get_page(client, path)
         assert list_headlines(page)[0] == DIVORCE
         assert CANCELLED not in get_text(page)
+
+
+def test_the_copy_of_a_hidden_outlets_story_stands_in_for_it(index):
+    original, copy = make_event("2025-03-14", DIVORCE, 2)
+    client = store(index, [original, replace(copy, duplicate_of=original.id, duplicate_kind="copy")])
+    client.post("/reader", data={"hidden": "+outlet0"})
+    assert list_headlines(get_page(client, f"/?{YEAR}")) == [DIVORCE]
 
 
 def test_programs_get_the_new_order_only_with_top(year):

@@ -132,7 +132,7 @@ def test_withdrawn_stories_are_neither_news_nor_outcomes(index):
     assert [title in text for title in (CHARGE, DIVORCE, DROPPED)] == [True, False, False]
 
 
-def test_a_hidden_outlet_gives_no_line_but_its_denial_stays(index):
+def test_a_hidden_outlet_gives_no_line_but_its_denial_and_a_dropped_charge_stay(index):
     denial = f"{HER} denies that she files for divorce"
     stories = map(label_claim, make_event("2025-03-18", denial, event=DIVORCE))
     client = store(index, [*make_year(), *stories])
@@ -141,6 +141,7 @@ def test_a_hidden_outlet_gives_no_line_but_its_denial_stays(index):
     assert list(read_lines(page)) == [DIVORCE, TOUR]
     assert denial in get_text(read_lines(page)[DIVORCE])
     assert "Left out here: 7 headlines" in get_text(page)
+    assert DROPPED in read_lines(get_page(client, f"{HIS}?{YEAR}"))
 
 
 def test_a_busy_year_has_its_largest_events(index):
