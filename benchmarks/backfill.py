@@ -25,28 +25,34 @@ PACE_PAGES = 240  # more than two turns at a delay of one second
 FEED_PAGE_SIZE = 10  # as in WordPress
 MIB = 1 << 20
 
-
-def publish_sitemaps(site: ArchiveSite) -> dict[str, tuple[str]]:
-    """List the site's posts in monthly sitemaps, and return the sources of its spec."""
-    paths = []
-    for path, month in groupby(site.posts, key=lambda post: f"/posts-{post.published:%Y-%m}.xml"):
-        site.put_sitemap(path, month)
-        paths.append(path)
-    return {"sitemaps": (site.put_index("/sitemap.xml", dict.fromkeys(paths)),)}
+Sources = dict[str, tuple[str]]  # the attributes of a spec
 
 
-def publish_feed(site: ArchiveSite) -> dict[str, tuple[str]]:
+def publish_sitemaps(site: ArchiveSite, spec_count: int = 1) -> list[Sources]:
+    """Divide the site's posts among so many specs, list them in monthly sitemaps, and return the sources of each."""
+    specs = []
+    for number in range(spec_count):
+        paths = []
+        for month, posts in groupby(site.posts[number::spec_count], key=lambda post: f"{post.published:%Y-%m}"):
+            paths.append(f"/{number}/posts-{month}.xml")
+            site.put_sitemap(paths[-1], posts)
+        specs.append({"sitemaps": (site.put_index(f"/{number}/sitemap.xml", dict.fromkeys(paths)),)})
+    return specs
+
+
+def publish_feed(site: ArchiveSite) -> list[Sources]:
     """List the site's posts on the pages of a feed, and return the sources of its spec."""
     for number, start in enumerate(range(0, len(site.posts), FEED_PAGE_SIZE), 1):
         site.put_feed(f"/feed/?paged={number}", site.posts[start : start + FEED_PAGE_SIZE])
-    return {"feeds": (site.put_feed("/feed/", site.posts[:FEED_PAGE_SIZE]),)}
+    return [{"feeds": (site.put_feed("/feed/", site.posts[:FEED_PAGE_SIZE]),)}]
 
 
-def crawl_site(site: ArchiveSite, sources: dict[str, tuple[str]], *options: str, **settings: str) -> ResourceUsage:
+def crawl_site(site: ArchiveSite, specs: list[Sources], *options: str, **settings: str) -> ResourceUsage:
     """Crawl a site into a new project. Exit if a story is missing or was fetched twice."""
     with TemporaryDirectory() as folder:
         project = Project(Path(folder), site.address)
-        project.add_site("quay", **sources)
+        for number, sources in enumerate(specs):
+            project.add_site(f"quay{number}", **sources)
         command = [sys.executable, "-m", "aggregator", "crawl", *options]
         usage = measure_command(command, project.environment(**settings), ROOT)
         page_count, stored, requested = len(site.posts), len(project.stories()), len(site.list_requested())
@@ -69,11 +75,11 @@ def measure_pace(delay_s: float) -> None:
         print(f"by {name}, as a ratio to the delay: {times}", flush=True)
 
 
-def measure_crawl(page_count: int, *options: str) -> ResourceUsage:
+def measure_crawl(page_count: int, *options: str, spec_count: int = 1) -> ResourceUsage:
     """Crawl a site with so many stories, and print what that costs."""
     with ArchiveSite() as site:
         site.add_posts(number / STORIES_PER_DAY for number in range(page_count))
-        usage = crawl_site(site, publish_sitemaps(site), *options)
+        usage = crawl_site(site, publish_sitemaps(site, spec_count), *options)
     times = f"{1000 * usage.wall_s / page_count:.1f} ms and {1000 * usage.cpu_s / page_count:.1f} CPU ms a page"
     print(
         f"{' '.join(('crawl', *options))}, {page_count:,} pages: {times}, {usage.peak_bytes / MIB:.0f} MiB", flush=True
@@ -85,6 +91,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--pages", type=int, nargs=2, default=(2000, 20000), help="the sizes of the two archives")
     parser.add_argument("--default-allocator", action="store_true", help="as in a shell, which takes more memory")
+    parser.add_argument("--sites", type=int, default=1, help="divide each archive among so many sites")
     parser.add_argument("--delay", type=float, metavar="SECONDS", help="measure the pace at this DOWNLOAD_DELAY")
     options = parser.parse_args()
     if not options.default_allocator:
@@ -94,8 +101,8 @@ def main() -> None:
         return
     small_count, large_count = options.pages
     ordinary = measure_crawl(ORDINARY_PAGES)
-    small = measure_crawl(small_count, "--since", "2000-01-01")
-    large = measure_crawl(large_count, "--since", "2000-01-01")
+    small = measure_crawl(small_count, "--since", "2000-01-01", spec_count=options.sites)
+    large = measure_crawl(large_count, "--since", "2000-01-01", spec_count=options.sites)
     growth = (large.cpu_s / large_count) / (small.cpu_s / small_count)
     extra_mib = (max(small.peak_bytes, large.peak_bytes) - ordinary.peak_bytes) / MIB
     results = Results()

@@ -35,7 +35,7 @@ class BackfillReport:
     list_ends: how each feed or listing ended that doesn't reach the day, by the URL of its last page.
     stopped: why the work ended early; empty if it didn't. skipped: why it was not begun.
     is_worth_retry: something failed for a reason that may pass. is_running: the site is being worked on.
-    is_waiting: the site waits until one of the others is done.
+    is_waiting: the site waits because too many others are being worked on.
     galleries: links in sitemaps that were skipped, because their URLs are those of galleries.
     in_scope, out_of_scope: the other links in sitemaps, of any age.
     lacks_sections: the URLs of most of the site's own stories name none of its sections.

@@ -2,7 +2,11 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
+from aggregator.cli.terminal.backfill_progress import render_bars
 from aggregator.operations.backfill_report import BackfillReport
+from aggregator.operations.crawl_counts import CrawlCounts
 
 SINCE, NOW = datetime(2026, 1, 1, tzinfo=UTC), datetime(2026, 7, 20, tzinfo=UTC)  # 200 days apart
 
@@ -29,3 +33,26 @@ def test_one_old_story_does_not_move_the_position_of_a_stopped_backfill():
         report.add_story(published)
         report.note_fetched(published, NOW)
     assert report.back_to == NOW.date()
+
+
+@pytest.mark.parametrize(
+    ("fields", "reason"),
+    [
+        ({}, ""),
+        ({"quarantined": 2}, "2 pages are in quarantine"),
+        ({"unread_lists": {"a": "http 404"}}, "1 list was not read whole"),
+    ],
+)
+def test_a_report_that_reaches_the_day_says_why_it_is_incomplete(fields, reason):
+    report = BackfillReport(NOW, NOW, **fields).to_dict()
+    assert (report["is_complete"], report["why_incomplete"]) == (not reason, reason)
+
+
+def test_the_site_is_not_blamed_if_the_spec_rejects_all_its_links():
+    assert "scope" in BackfillReport(SINCE, NOW, has_older=True, out_of_scope=90).why_short
+
+
+def test_the_progress_names_the_waiting_sites():
+    reports = {"quay": BackfillReport(SINCE, NOW, is_running=True), "pier": BackfillReport(SINCE, NOW, is_waiting=True)}
+    table = render_bars({site: CrawlCounts(backfill=report) for site, report in reports.items()})
+    assert table.caption == "waiting for their turn: pier"

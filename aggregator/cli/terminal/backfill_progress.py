@@ -30,6 +30,8 @@ def show_backfills(console: Console, counts_by_site: Mapping[str, CrawlCounts]) 
         while not has_ended.wait(LINE_INTERVAL_S):
             for site, counts, report in _list_running(counts_by_site):
                 console.out(f"{site}: {_describe(counts, report)}", highlight=False)
+            if waiting := _describe_waiting(counts_by_site):
+                console.out(waiting, highlight=False)
 
     Thread(target=print_lines, name="progress", daemon=True).start()
     try:
@@ -45,7 +47,14 @@ def render_bars(counts_by_site: Mapping[str, CrawlCounts]) -> Table:
         share = report.done_share
         bar = ProgressBar(total=1.0, completed=share or 0.0, width=BAR_WIDTH, pulse=share is None)
         table.add_row(site, bar, _describe(counts, report))
+    table.caption = _describe_waiting(counts_by_site)
+    table.caption_justify = "left"
     return table
+
+
+def _describe_waiting(counts_by_site: Mapping[str, CrawlCounts]) -> str:
+    sites = [site for site, counts in tuple(counts_by_site.items()) if counts.backfill and counts.backfill.is_waiting]
+    return f"waiting for their turn: {', '.join(sites)}" if sites else ""
 
 
 def _list_running(counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[tuple[str, CrawlCounts, BackfillReport]]:

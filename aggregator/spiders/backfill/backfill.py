@@ -17,6 +17,7 @@ from aggregator.spiders.backfill.lists import ListReader
 from aggregator.spiders.backfill.paged_lists import PagedList
 from aggregator.spiders.backfill.pages import BackfillPages
 from aggregator.spiders.backfill.sitemap_tree import SitemapTree
+from aggregator.spiders.backfill.slot import SiteSlot
 from aggregator.spiders.backfill.turn_taker import BackfillStopped
 from aggregator.spiders.discovery import candidates, wordpress
 from aggregator.spiders.discovery.links import Link
@@ -41,7 +42,8 @@ class Backfill:
         self._requests: asyncio.Queue[PageRecord | None] = asyncio.Queue()
         recorder = LinkRecorder(spider, run, self.report.began, dry_run=True)
         self._poller = SourcePoller(spider, run, recorder, self.report.began, unconditional=True)
-        self._lists = ListReader(spider, self._poller, self.pages.turns, self.report)
+        self._slot = SiteSlot(run, self.pages.turns, self.report)
+        self._lists = ListReader(spider, self._poller, self.pages.turns, self.report, self._slot)
         self._sitemaps = SitemapTree(self._lists, self.pages, self.report)
         spider.crawler.signals.connect(self._note_stored, signals.item_scraped)
 
@@ -67,9 +69,8 @@ class Backfill:
         await self._requests.join()
 
     async def _work(self) -> None:
-        async with self._run.turns.slots:
+        async with self._slot:
             self.report.began = datetime.now(UTC)
-            self.report.is_running = True
             try:
                 if await self._run.start_workers():
                     await self._read_sources()
@@ -85,7 +86,6 @@ class Backfill:
                 raise
             finally:
                 self.pages.count_untried()
-                self.report.is_running = False
             await self.pages.turns.end_turn()
 
     async def _read_sources(self) -> None:

@@ -23,6 +23,10 @@ SHORT_PAUSES = """
 from aggregator.spiders.backfill import turn_taker
 turn_taker.OUTAGE_PAUSES_S = (0.0, 0.0)
 """
+ONE_SLOT = """
+from aggregator.pipeline import turns
+turns.MAX_SITES_AT_ONCE = 1
+"""
 LOWER_LIMITS = """
 from aggregator.spiders.backfill import sitemap_tree
 sitemap_tree.BATCH_SIZE = sitemap_tree.MAX_OLD_IN_A_ROW = 2
@@ -225,3 +229,14 @@ def test_history_stays_history_through_an_export(project, backfill, posts):
     file.write_text(project.run("export").out)
     project.run("index", "add", str(file), INDEX=other)
     assert [story.is_history for story in project.stories(other).values()] == [True] * 4
+
+
+@pytest.mark.slow
+def test_a_waiting_site_begins_before_the_other_is_done(site, project, stored):
+    for name in ("quay", "pier"):
+        posts = site.add_posts([10, 20, 30, 40], folder=name)
+        project.add_site(name, sitemaps=tuple(site.put_sitemap(f"{post.path}map.xml", [post]) for post in posts))
+    add_to_spider(project, ONE_SLOT)
+    project.crawl("--since", "100 days ago", MAX_STORIES_PER_CRAWL="1")
+    assert {post.path.split("/")[1] for post in site.list_requested()[:4]} == {"quay", "pier"}
+    assert stored() == site.posts
