@@ -70,7 +70,7 @@ def _describe_missing_text(page: Page, drop_reason: str) -> Rejection | None:
     """Return why a stored story lacks text that a later backfill may get. No recheck would bring it."""
     if page.is_cut:
         return Rejection(CUT)
-    is_headline_enough = page.outlet or (page.headline and page.headline.kind)  # another outlet's story, or a video
+    is_headline_enough = page.outlet or (page.headline and page.headline.is_whole_post)
     return Rejection(drop_reason) if drop_reason in _FAILURES and not is_headline_enough else None
 
 

@@ -306,7 +306,7 @@ def explain_error(error: AggregatorError) -> str:
 
 
 def _is_post(link: Link) -> bool:
-    return link.headline is not None and bool(link.headline.kind)
+    return link.headline is not None and link.headline.is_whole_post
 
 
 def _is_required(finding: Finding) -> bool:

@@ -153,7 +153,7 @@ class BackfillPages:
             if story:
                 records[url] = replace(record, story=story.id, published=story.published)
                 if not self._served_url and story.kind != HEADLINE and record.story and self._spider.is_ours(url):
-                    self._served_url = record.address or record.url
+                    self._served_url = record.request_url
             elif self.turns.takedowns.has(self._spider.name, url):
                 records[url] = replace(record, story=None, outcome=TakedownRequested.reason, rejection=None)
             elif record.story:  # retention has deleted it
