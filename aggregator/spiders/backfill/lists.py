@@ -1,9 +1,8 @@
 """Downloads and parses the feeds, sitemaps and listing pages of a backfill. None of them gets a record."""
 
 import asyncio
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
 from statistics import mean
 from typing import TypeVar
 
@@ -17,15 +16,15 @@ from aggregator.pipeline.run import Run
 from aggregator.spiders.backfill.periods import estimate_story_date, is_plainly_older
 from aggregator.spiders.backfill.slot import SiteSlot
 from aggregator.spiders.backfill.turn_taker import BackfillStopped, TurnTaker
-from aggregator.spiders.discovery import feeds, listings, sitemaps, wordpress
+from aggregator.spiders.discovery import feeds, sitemaps, wordpress
 from aggregator.spiders.discovery.activity import is_in_section
 from aggregator.spiders.discovery.fetcher import SourcePoll
-from aggregator.spiders.discovery.links import Link
+from aggregator.spiders.discovery.links import Link, with_source
+from aggregator.spiders.discovery.list_parser import ListParser, max_sitemap_bytes
 from aggregator.spiders.discovery.polling import SourcePoller
-from aggregator.spiders.discovery.reader import content_type
 from aggregator.spiders.discovery.scope import Scope
 from aggregator.spiders.discovery.site import Site, Source
-from aggregator.text.urls import canonical, is_gallery_like, is_listing_like, story_id
+from aggregator.text.urls import canonical, is_gallery_like, is_listing_like
 
 T = TypeVar("T")
 MAX_LISTS = 50_000  # of one site; a sitemap for each day of thirty years makes 11,000
@@ -72,7 +71,7 @@ class ListReader:
     async def read_feed(self, url: str) -> ListPage:
         """Read a page of a feed, or of WordPress's list of posts."""
         response = await self._download(url, accept=feeds.ACCEPT)
-        links = await self._parse(feeds.parse_whole_feed, response, content_type(response))
+        links = await self._parse(ListParser.parse_feed, url, response)
         self._spider.detect_move(url, response.url, links)
         resolved = self._spider.resolve_feed_links(links)
         self.has_other_outlets |= any(link.is_external or link.source_home for link in resolved)
@@ -86,20 +85,15 @@ class ListReader:
     async def read_listing(self, url: str) -> ListPage:
         """Read a page of a listing."""
         response = await self._download(url)
-        listing = await self._parse(listings.parse_listing, response, content_type(response))
-        self._spider.detect_move(url, response.url, listing.links)
-        links = [link for link in listing.links if link.url != listing.next and self._spider.looks_like_story(link.url)]
+        listing = await self._parse(ListParser.parse_listed_stories, url, response)
+        links = [link for link in listing.links if link.url != listing.next]
         next_url = listing.next if listing.next and self._spider.is_ours(listing.next) else None
         return ListPage(response.url, links, next_url)
 
     async def read_sitemap(self, url: str) -> sitemaps.Sitemap:
         """Read a sitemap, or an index of sitemaps."""
-        limit = max(self._spider.config.download_maxsize, sitemaps.MAX_BYTES)
-        response = await self._download(url, limit)
-        parser = partial(sitemaps.parse_sitemap, max_links=sitemaps.MAX_PAGES, as_listed=True)
-        sitemap = await self._parse(parser, response, limit)
-        self._spider.detect_move(url, response.url, sitemap.links)
-        return sitemap
+        response = await self._download(url, max_sitemap_bytes(self._spider))
+        return await self._parse(ListParser.parse_sitemap, url, response)
 
     async def is_served(self, url: str) -> bool:
         """Return whether the site answers a request for a page with it, or says that it is gone."""
@@ -133,7 +127,6 @@ class ListReader:
 
     def _select_stories(self, links: Sequence[Link], source: Source) -> list[Link]:
         scope = self.poller.scope_for(source, is_successor=source == self.poller.previous.successor)
-        source_id = story_id(source.url)[:8]
         galleries = [link for link in links if is_gallery_like(link.url)]
         self._count_galleries(self._keep_own(galleries, source, scope), source)
         if source.kind == "sitemap":
@@ -147,10 +140,8 @@ class ListReader:
         for link in own_links:
             if is_plainly_older(estimate_story_date(link), self._report.since):
                 self._report.has_older = True
-            elif link.headline:
-                stories.append(replace(link, headline=replace(link.headline, source=source_id)))
             else:
-                stories.append(link)
+                stories.append(with_source(link, source.id))
         return stories
 
     def _keep_own(self, links: Sequence[Link], source: Source, scope: Scope | None) -> list[Link]:
@@ -189,13 +180,13 @@ class ListReader:
         if not self._counts.sources or not await self._turns.wait_out_outage(earlier_failures):
             raise failure
 
-    async def _parse(self, parser: Callable[..., T], response: Response, option: str | int) -> T:
+    async def _parse(self, parse: Callable[[ListParser], Awaitable[T | None]], url: str, response: Response) -> T:
         def report_limit(message: str) -> None:
             self._report.unread_lists[response.url] = message
 
         poll = SourcePoll(is_trial=True)
-        parse = partial(parser, response.body, response.url, option, on_limit=report_limit)
-        result = await self.poller.fetcher.parse(poll, response.url, parse)
+        parser = ListParser(self._spider, self.poller.fetcher, poll, url, response, report_limit, is_whole=True)
+        result = await parse(parser)
         if result is None:
             raise ListFailed(poll.reason)
         self._counts.sources += 1

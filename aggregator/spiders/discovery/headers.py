@@ -1,5 +1,7 @@
 """Builds conditional request headers, and converts response headers for a `Page`."""
 
+from scrapy.http import Response
+
 from aggregator.fetch.page_headers import lower_headers as lower_headers
 from aggregator.model import PageRecord
 
@@ -23,3 +25,8 @@ def _was_missing_last_time(record: PageRecord) -> bool:
 def decode_header(header: bytes | None) -> str | None:
     """Return the header as text, or None if it is missing or empty."""
     return header.decode("latin-1") if header else None
+
+
+def content_type(response: Response) -> str:
+    """The Content-Type header, or an empty string."""
+    return decode_header(response.headers.get("Content-Type")) or ""

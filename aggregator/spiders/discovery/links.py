@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import zip_longest
 from operator import itemgetter
@@ -41,6 +41,11 @@ class Link:
     feed_home: str = field(default="", compare=False)
     source_home: str = field(default="", compare=False)
     is_external: bool = field(default=False, compare=False)
+
+
+def with_source(link: Link, source_id: str) -> Link:
+    """Return the link with the id of its feed or sitemap in its headline, if it has one."""
+    return replace(link, headline=replace(link.headline, source=source_id)) if link.headline else link
 
 
 def absolute_url(href: str, base: str) -> str | None:

@@ -10,7 +10,8 @@ from aggregator.pipeline.run import Run
 from aggregator.spiders.discovery import candidates
 from aggregator.spiders.discovery.activity import SourceActivity, is_in_section, measure_activity
 from aggregator.spiders.discovery.fetcher import SourceFetcher, SourcePoll
-from aggregator.spiders.discovery.reader import SourceReader, content_type
+from aggregator.spiders.discovery.headers import content_type
+from aggregator.spiders.discovery.reader import SourceReader
 from aggregator.spiders.discovery.recorder import LinkRecorder
 from aggregator.spiders.discovery.scope import Scope, names_section
 from aggregator.spiders.discovery.site import Site, Source

@@ -16,7 +16,7 @@ from aggregator.spiders.discovery.links import Link
 from aggregator.spiders.discovery.platforms import is_shared
 from aggregator.spiders.discovery.scope import Scope
 from aggregator.text.suffixes import registered_domain
-from aggregator.text.urls import find_domain, is_story_like, join_url
+from aggregator.text.urls import find_domain, is_story_like, join_url, story_id
 
 MOVED_SHARE = 0.25  # if more of a source's links are on a new domain, the site is moving there
 MAX_ADVERTISEMENT_SHARE = 0.25  # if more of a feed's entries lead to other sites, it collects their stories
@@ -33,6 +33,11 @@ class Source:
     kind: Literal["feed", "sitemap", "listing"]
     url: str
     section: str = ""
+
+    @property
+    def id(self) -> str:
+        """The checksum of its URL, for `Headline.source`."""
+        return story_id(self.url)[:8]
 
 
 class Site(Spider):
