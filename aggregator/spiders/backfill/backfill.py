@@ -49,6 +49,8 @@ class Backfill:
 
     async def find_pages(self) -> AsyncIterator[PageRecord]:
         """Yield the record of each page that is to be requested now, until the backfill has ended."""
+        # Scrapy takes requests only from a generator, but the walks ask for pages deep in their calls, and need the
+        # outcomes. So they run as a task, and hand each record over in a queue. None ends it, even after an error.
         work = asyncio.create_task(self._work())
         work.add_done_callback(lambda _: self._requests.put_nowait(None))
         self._spider.crawler.signals.connect(lambda: work.cancel(), signals.spider_closed, weak=False)

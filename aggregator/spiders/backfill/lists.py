@@ -33,12 +33,16 @@ LINKS_AT_ONCE = 500  # few enough for the cache of `canonical`, which each filte
 
 
 class ListFailed(AggregatorError):
-    """A list could not be fetched or parsed. The message is the short reason, such as "http 404"."""
+    """A list could not be fetched or parsed. reason: a short one, such as "http 404"."""
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(reason)
+        self.reason = reason
 
     @property
     def may_pass(self) -> bool:
         """Whether the list may be there, and readable later."""
-        return may_pass(str(self))
+        return may_pass(self.reason)
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,7 +104,7 @@ class ListReader:
         try:
             await self._download(url)
         except ListFailed as failure:
-            return str(failure) in LINK_FAULTS
+            return failure.reason in LINK_FAULTS
         return True
 
     async def select_stories(self, links: Sequence[Link], source: Source) -> list[Link]:
@@ -122,7 +126,7 @@ class ListReader:
         is_outage_known = self._failures_in_a_row > 1 and self._report.is_worth_retry
         if is_guess and (is_outage_known or not failure.may_pass):
             return
-        self._report.unread_lists[url] = str(failure)
+        self._report.unread_lists[url] = failure.reason
         self._report.is_worth_retry |= failure.may_pass
 
     def _select_stories(self, links: Sequence[Link], source: Source) -> list[Link]:

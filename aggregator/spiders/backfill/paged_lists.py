@@ -43,7 +43,8 @@ class PagedList:
         self._lists = lists
         self._pages = pages
         self._report = report
-        self._is_guess = is_guess  # `url` need not exist
+        self._is_source_a_guess = is_guess
+        self._is_next_a_guess = False  # nothing shows that the next page exists
         self._has_placeholder_dates = False
         self._visited: set[str] = set()
         self._seen_links: set[str] = set()
@@ -73,18 +74,21 @@ class PagedList:
         elif self._undated_pages >= MAX_UNDATED_PAGES:
             self._report.unread_lists[url] = f"{MAX_UNDATED_PAGES} pages in a row got no further back in time"
         else:
-            self.url, self._is_guess = page.next, page.is_next_a_guess and len(self._visited) == 1
+            self.url = page.next
+            self._is_next_a_guess = page.is_next_a_guess and len(self._visited) == 1
 
     def _skip_failed_page(self, url: str, failure: ListFailed) -> None:
-        is_past_the_end = bool(self._visited) and str(failure) in PAST_THE_END
-        if is_past_the_end or (self._is_guess and not failure.may_pass):
-            if self._visited:
-                self._report.list_ends[url] = str(failure)
+        if not self._visited:
+            self._lists.report_failure(url, failure, is_guess=self._is_source_a_guess)
             return
-        self._lists.report_failure(url, failure, is_guess=self._is_guess and not self._visited)
+        if failure.reason in PAST_THE_END or (self._is_next_a_guess and not failure.may_pass):
+            self._report.list_ends[url] = failure.reason
+            return
+        self._lists.report_failure(url, failure, is_guess=False)
         self._failed_pages += 1
-        if self._visited and self._failed_pages < MAX_FAILED_PAGES:
-            self.url, self._is_guess = listings.raise_page_number(url), True
+        if self._failed_pages < MAX_FAILED_PAGES:
+            self.url = listings.raise_page_number(url)
+            self._is_next_a_guess = True
 
     def _learn_from_first_page(self, page: ListPage) -> None:
         """Note what an ordinary crawl learns from a feed: whether its dates are real, and where its stories are."""

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime
+from typing import Literal
 
 from scrapy import signals
 
@@ -68,7 +69,7 @@ class BackfillPages:
         while waiting:
             await self.turns.ensure_turn()
             stories = await self._look_up(waiting)  # in each turn, because a crawl may have come in between
-            missing = {url: story for url, story in stories.items() if self._is_missing(story, retries=retries)}
+            missing = self._sort_out(stories, retries=retries)
             first_pages = [story for url, story in missing.items() if not may_continue(url, missing)]
             fetched = await self._fetch_batch(first_pages)  # their stories may have the text of the others
             records += [story.record for url, story in stories.items() if url not in missing]
@@ -162,20 +163,29 @@ class BackfillPages:
                 records[url] = _with_entry(record, recorder.new_record(url, links[url]).listed)
         return {url: DiscoveredStory(link, records[url]) for url, link in links.items()}
 
-    def _is_missing(self, story: DiscoveredStory, *, retries: bool) -> bool:
-        """Return whether a page is to be fetched now. If not, count it, or put it off for `retry_failed`."""
-        record = story.record
+    def _sort_out(self, stories: dict[str, DiscoveredStory], *, retries: bool) -> dict[str, DiscoveredStory]:
+        """Count the pages that we have, put off those that have failed before, and return those to fetch now."""
+        missing = {}
+        for url, story in stories.items():
+            step = self._choose_step(story.record, retries=retries)
+            if step == "fetch":
+                missing[url] = story
+            elif step == "put off":
+                self._failed_earlier.setdefault(story.record.url, story)
+            elif step == "count":
+                self._tally.add(story.record)
+                self._counts.discovered += 1
+                self._counts.not_due += 1
+        return missing
+
+    def _choose_step(self, record: PageRecord, *, retries: bool) -> Literal["skip", "count", "put off", "fetch"]:
         if record in self._tally:
-            return False
+            return "skip"
         if not needs_fetch(record, self._since) and not self._needs_refetch(record):
-            self._tally.add(record)
-            self._counts.discovered += 1
-            self._counts.not_due += 1
-            return False
+            return "count"
         if record.checked and find_failure(record) and not retries:
-            self._failed_earlier.setdefault(record.url, story)
-            return False
-        return True
+            return "put off"
+        return "fetch"
 
     async def _fetch_batch(self, stories: Sequence[DiscoveredStory]) -> dict[str, PageRecord]:
         """Fetch as many of the pages as the turn allows, and return their records by URL."""
