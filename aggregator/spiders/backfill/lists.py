@@ -1,6 +1,7 @@
 """Downloads and parses the feeds, sitemaps and listing pages of a backfill. None of them gets a record."""
 
 import asyncio
+import re
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from statistics import mean
@@ -30,6 +31,7 @@ T = TypeVar("T")
 MAX_LISTS = 50_000  # of one site; a sitemap for each day of thirty years makes 11,000
 MAX_FAILURES_IN_A_ROW = 10  # of lists, for reasons that usually pass
 LINKS_AT_ONCE = 500  # few enough for the cache of `canonical`, which each filter calls
+_EDITION = re.compile(r"https?://[^/]+/([a-z]{2}(?:-[a-z]{2})?)/", re.IGNORECASE)  # "/ca/", "/en-gb/"
 
 
 class ListFailed(AggregatorError):
@@ -121,6 +123,11 @@ class ListReader:
             return 0.0
         return mean(url not in scope for url in self._feed_urls)
 
+    def may_be_other_edition(self, links: Sequence[Link]) -> bool:
+        """Return whether all these links are in the folder of a country or language that the feeds don't have."""
+        own_editions = {"", *map(_find_edition, self._feed_urls)}
+        return bool(links and self._feed_urls) and own_editions.isdisjoint(_find_edition(link.url) for link in links)
+
     def report_failure(self, url: str, failure: ListFailed, *, is_guess: bool) -> None:
         """Note that stories may be missing, because a list could not be read. is_guess: it need not exist."""
         is_outage_known = self._failures_in_a_row > 1 and self._report.is_worth_retry
@@ -195,3 +202,8 @@ class ListReader:
             raise ListFailed(poll.reason)
         self._counts.sources += 1
         return result
+
+
+def _find_edition(url: str) -> str:
+    match = _EDITION.match(url)
+    return match[1] if match else ""

@@ -37,13 +37,17 @@ _Group = tuple[str, date | None]  # the name of a series, and the day of a crowd
 
 @dataclass(frozen=True, slots=True)
 class _Waiting:
-    """A sitemap that is yet to be read. source: the one whose scope applies. latest: the date of its newest story."""
+    """A sitemap that is yet to be read. source: the one whose scope applies. latest: the date of its newest story.
+
+    is_put_off: it comes after all others.
+    """
 
     url: str
     source: Source
     latest: datetime
     depth: int = 0
     is_guess: bool = False
+    is_put_off: bool = False
 
 
 class SitemapTree:
@@ -95,7 +99,7 @@ class SitemapTree:
 
     async def _read_waiting(self) -> None:
         while self._waiting:
-            sitemap = max(self._waiting.values(), key=lambda waiting: waiting.latest)
+            sitemap = max(self._waiting.values(), key=lambda waiting: (not waiting.is_put_off, waiting.latest))
             del self._waiting[sitemap.url]
             self._visited.add(sitemap.url)
             try:
@@ -191,7 +195,10 @@ class SitemapTree:
     async def _read(self, sitemap: _Waiting) -> None:
         children, links = await self._load(sitemap)
         await self.add_named(children, sitemap)
-        await self._fetch_links(links, sitemap)
+        if not sitemap.is_put_off and self._lists.may_be_other_edition(links):  # a story keeps its first URL
+            self._waiting[sitemap.url] = replace(sitemap, is_put_off=True)
+        else:
+            await self._fetch_links(links, sitemap)
 
     async def _fetch_links(self, links: list[Link], sitemap: _Waiting) -> None:
         """Fetch each crowd on its own, so that old posts that were saved again can't keep us from the others."""

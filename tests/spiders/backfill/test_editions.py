@@ -40,7 +40,8 @@ def test_each_post_is_stored_and_counted_once(site, project, backfill, turn_size
     posts = site.add_posts([1, 30, 50, 70])
     copies = [replace(post, path=f"/ca{post.path}") for post in posts]
     site.responses.update({f"/ca{post.path}": site.responses[post.path] for post in posts})
-    project.add_site("quay", sitemaps=(site.put_sitemap("/us.xml", posts), site.put_sitemap("/ca.xml", copies)))
+    sitemaps = site.put_sitemap("/ca.xml", copies), site.put_sitemap("/us.xml", posts)
+    project.add_site("quay", feeds=(site.put_feed("/rss", posts[:1]),), sitemaps=sitemaps)
     assert backfill(MAX_STORIES_PER_CRAWL=turn_size)["stories"] == 4
     assert {story.url for story in project.stories().values()} == {site.url(post.path) for post in posts}
     assert backfill()["stories"] == 4
