@@ -192,6 +192,15 @@ def test_a_stopped_crawl_does_not_wait_for_a_long_pause(fetcher: Fetcher, server
     assert float(result.stats["elapsed_time_seconds"]) < 90
 
 
+@pytest.mark.slow
+def test_a_stopped_crawl_does_not_wait_the_delay_of_each_request(fetcher: Fetcher, server: HostileServer) -> None:
+    urls = [server.url(f"/story?number={number}") for number in range(100)]
+    settings = {"ALLOWED_PRIVATE_HOSTS": [server.address], "DOWNLOAD_DELAY": 1, "CONCURRENT_REQUESTS": 200}
+    result = fetcher.fetch(*urls, stop_at="/story", **settings)
+    stopped_count = sum(outcome.reason == "stopped" for outcome in result.outcomes.values())
+    assert float(result.stats["elapsed_time_seconds"]) < stopped_count
+
+
 class HelloHandler(BaseHTTPRequestHandler):
     """Serves a one-line page."""
 

@@ -240,3 +240,12 @@ def test_a_waiting_site_begins_before_the_other_is_done(site, project, stored):
     project.crawl("--since", "100 days ago", MAX_STORIES_PER_CRAWL="1")
     assert {post.path.split("/")[1] for post in site.list_requested()[:4]} == {"quay", "pier"}
     assert stored() == site.posts
+
+
+@pytest.mark.slow
+def test_a_turn_waits_for_a_page_that_passes_the_scheduler_again(site, backfill, posts):
+    for post in posts:
+        site.responses[f"/new{post.path}"] = site.responses[post.path]
+        site.responses[post.path] = MockResponse(b"", 301, {"Location": f"/new{post.path}"})
+    report = backfill(MAX_STORIES_PER_CRAWL="1")
+    assert (report["stories"], report["failed"]) == (4, {})
