@@ -77,6 +77,8 @@ def _store_absences(index: Index, site: str, absences: Mapping[str, Iterable[Abs
 
 def _recheck_copies(index: Index, story: Story) -> None:
     """Make the other URLs due at which a backfill has found a missing story, because it may have moved there."""
+    if story.is_history:  # a crawl that finds a copy would make it news
+        return
     urls = {canonical(fetch.page_url) for fetch in story.fetches if fetch.page_url} - {story.canonical_url}
     missing_at = story.absences[-1].at
     for record in filter(None, index.get_pages(list(urls))):

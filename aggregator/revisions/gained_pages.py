@@ -6,6 +6,7 @@ from datetime import datetime
 from itertools import pairwise
 
 from aggregator.model import Fetch, Revision
+from aggregator.revisions.copies import is_copy
 
 MAX_PAGER_CHARS = 40
 
@@ -31,11 +32,12 @@ def only_loses_pages(previous: Fetch, fetch: Fetch, texts: Mapping[str, Revision
 
 
 def without_losses(fetches: Iterable[Fetch]) -> list[Fetch]:
-    """Leave out the fetches that lost pages and replaced nothing. The next one is then compared with the whole text."""
+    """Leave out the copies and cut fetches that replaced nothing. The next one is compared with the whole text."""
     result: list[Fetch] = []
     for fetch in fetches:
         is_loss = result and loses_pages(result[-1], fetch) and fetch.text_hash == result[-1].text_hash
-        if not is_loss:
+        is_further_copy = result and is_copy(fetch)
+        if not is_loss and not is_further_copy:
             result.append(fetch)
     return result
 

@@ -18,12 +18,6 @@ def record_origin(story: Story, page: Page) -> Story:
     return _with_last_fetch(story, replace(last_fetch(story), page_url=url, page_site=site))
 
 
-def with_urls_of(story: Story, original: Story) -> Story:
-    """Return a copy of a post under the URLs of its original. Its fetch keeps the URL of its own page."""
-    story = _with_last_fetch(story, replace(last_fetch(story), page_url=page_url(story)))
-    return replace(story, url=original.url, canonical_url=original.canonical_url)
-
-
 def record_extracted_date(story: Story, date: ExtractedDate | None) -> Story:
     """Return the story with the date that its spider has replaced in its fetch."""
     return _with_last_fetch(story, replace(last_fetch(story), extracted_date=date))

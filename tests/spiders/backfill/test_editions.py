@@ -1,5 +1,6 @@
-"""A copy of a post in another edition changes no story's URL."""
+"""A copy of a post in another edition changes no story's URL or text."""
 
+from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 
@@ -7,6 +8,9 @@ import pytest
 
 from aggregator.archive import runs
 from aggregator.config import Config
+from aggregator.index import open_index
+from aggregator.index.takedowns import Takedown
+from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline.reprocess.replay import replay
 from tests.support.archived_pages import FETCHED, list_stored_stories
 from tests.support.backfilled_pages import get_record, make_backfilled_page, make_dated_page, process_pages
@@ -26,13 +30,22 @@ def copy_page(page, hours, edition="ca"):
     return replace(page, url=url, fetched=page.fetched + hours * HOUR, is_backfill=True)
 
 
-def assert_urls(config, urls):
-    """Check the stored URLs, also after a replay into this index and into an empty one."""
-    assert sorted(story.url for story in list_stored_stories(config)) == urls
+def with_sentence(page, sentence="Readers in Canada can watch the whole programme on Sunday evening at eight."):
+    return replace(page, body=page.body.replace(b"</article>", f"<p>{sentence}</p></article>".encode()))
+
+
+def stored_and_replayed(config):
+    """Yield the stored stories, also after a replay into this index and into an empty one."""
+    yield list_stored_stories(config)
     for target in (config, config.model_copy(update={"index": f"{config.index}-new"})):
         with inline_workers(target):
             replay(target, runs.list_files(config.archive_dir, runs.DONE))
-        assert sorted(story.url for story in list_stored_stories(target)) == urls
+        yield list_stored_stories(target)
+
+
+def assert_urls(config, urls):
+    for stories in stored_and_replayed(config):
+        assert sorted(story.url for story in stories) == urls
 
 
 @pytest.mark.parametrize("turn_size", ["2", "200"])
@@ -85,3 +98,72 @@ def test_a_copy_is_rechecked_if_its_story_goes_missing_later(config):
     assert get_record(config, copy).next_due
     process_pages(config, replace(copy_page(page, 3), is_backfill=False))
     assert_urls(config, [copy.url])
+
+
+@pytest.mark.parametrize("hours", [1, 30])
+def test_a_copy_changes_no_text_and_hides_no_edit(config, hours):
+    page = make_dated_page(0, FETCHED - HOUR)
+    process_pages(config, page)
+    (path,) = runs.list_files(config.archive_dir, runs.DONE)
+    start = f"{FETCHED:%Y%m%dT%H%M%SZ}"  # the check of an edit finds the earlier page by the name of its file
+    path.rename(path.with_name(start + path.name[len(start) :]))
+    (original,) = list_stored_stories(config)
+    process_pages(config, with_sentence(copy_page(page, hours)))
+    for (story,) in stored_and_replayed(config):
+        assert (story.url, story.body, story.revision, story.edits) == (page.url, original.body, 1, ())
+
+    edited = with_sentence(replace(page, fetched=FETCHED + 40 * HOUR), "The harbour office would not comment on it.")
+    process_pages(config, edited)
+    for (story,) in stored_and_replayed(config):
+        assert "harbour office" in story.body
+        assert [(edit.at, edit.kind) for edit in story.edits] == [(edited.fetched, "silent")]
+
+    takedown = Takedown(what=page.url, is_site=False, at=FETCHED + 50 * HOUR, by="editor", reason="")
+    with closing(open_index(config.index)) as index:
+        assert take_down(config, index, takedown).pages == 3
+
+
+@pytest.mark.parametrize("outdated", [{"body": "Share this page.", "text_hash": "old"}, {"language": "fr"}])
+def test_a_replay_extracts_the_original_again_and_not_its_copy(config, outdated):
+    page = make_dated_page(0, FETCHED - HOUR)
+    process_pages(config, page)
+    process_pages(config, with_sentence(copy_page(page, 1)))
+    (right,) = list_stored_stories(config)
+    old = replace(right, **outdated)
+    with closing(open_index(config.index)) as index:
+        index.load([replace(old, fetches=tuple(replace(fetch, text_hash=old.text_hash) for fetch in old.fetches))])
+    _, *replays = stored_and_replayed(config)
+    for (story,) in replays:
+        assert "Canada" not in story.body
+        assert (story.body, story.language, story.edits) == (right.body, right.language, ())
+
+
+def test_a_copy_improves_a_headline(config):
+    page = make_dated_page(0, FETCHED - HOUR)
+    process_pages(config, page)
+    with closing(open_index(config.index)) as index:
+        index.load([replace(story, kind="headline", body=story.body[:200]) for story in list_stored_stories(config)])
+    process_pages(config, with_sentence(copy_page(page, 1)))
+    (story,) = list_stored_stories(config)
+    assert "Canada" in story.body
+    assert (story.url, story.edits) == (page.url, ())
+
+
+def test_missing_history_moves_to_its_copy_only_in_a_backfill(config):
+    page = make_backfilled_page(0, FETCHED - 900 * HOUR)
+    gone = replace(page, status=410, body=b"", fetched=FETCHED + 2 * HOUR)
+    copy = copy_page(page, 1)
+    for step in (page, copy, gone):
+        process_pages(config, step)
+    assert get_record(config, copy).next_due is None
+    process_pages(config, copy_page(page, 3))
+    (story,) = list_stored_stories(config)
+    assert (story.url, story.is_history, story.removed) == (copy.url, True, None)
+
+
+def test_history_moves_although_its_copy_was_fetched_after_it_went_missing(config):
+    page = make_backfilled_page(0, FETCHED - 900 * HOUR)
+    gone = replace(page, status=410, body=b"", fetched=FETCHED + 2 * HOUR)
+    for pages in ([page], [copy_page(page, 1)], [gone, copy_page(page, 3)], [copy_page(page, 4)]):
+        process_pages(config, *pages)
+    assert_urls(config, [copy_page(page, 4).url])
