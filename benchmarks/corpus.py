@@ -54,11 +54,11 @@ class Corpus:
         self._seed = seed
         rng = random.Random(seed)
         self.names = tuple(
-            _generate_distinct(PEOPLE, lambda: f"{_make_word(rng, 2).title()} {_make_word(rng, 3).title()}")
+            _generate_distinct(PEOPLE, lambda: f"{make_word(rng, 2).title()} {make_word(rng, 3).title()}")
         )
-        self.nicknames = tuple(_generate_distinct(PEOPLE // 4, lambda: f"Lady {_make_word(rng, 4).title()}"))
+        self.nicknames = tuple(_generate_distinct(PEOPLE // 4, lambda: f"Lady {make_word(rng, 4).title()}"))
         self._function_words = FUNCTION_WORDS.split()
-        self.words = tuple(_generate_distinct(WORDS, lambda: _make_word(rng, rng.choice((2, 3, 3, 4)))))
+        self.words = tuple(_generate_distinct(WORDS, lambda: make_word(rng, rng.choice((2, 3, 3, 4)))))
         self._weights = list(accumulate(1 / (_ZIPF_OFFSET + rank) for rank in range(WORDS)))
         self._fame = list(accumulate(1 / (10 + rank) for rank in range(PEOPLE)))
 
@@ -91,7 +91,7 @@ class Corpus:
 
     def _make_event(self, number: int, rng: random.Random) -> "_Event":
         people = self._draw_people(rng)
-        words = [*rng.choices(self.words, k=6), _make_word(rng, 4), _make_word(rng, 5)]
+        words = [*rng.choices(self.words, k=6), make_word(rng, 4), make_word(rng, 5)]
         thread = new_thread_id(str(people[0]), str(number // (THREAD_DAYS * STORIES_PER_DAY)))
         return _Event(people, words, rng.choice(TOPICS), thread if rng.random() < THREADED_SHARE else None)
 
@@ -116,8 +116,8 @@ class Corpus:
             "By an author", published, "json-ld", 0.9, "minute", None, body, "en", "Celebrity",
             f"https://img.{site}.example/{key}.jpg",
             kind=rng.choices(("story", "gallery", "video"), (90, 7, 3))[0],
-            people=tuple(_tag_person(name, position) for position, name in enumerate(names)),
-            mentions=(*_find_mentions(names, "title", title), *_find_mentions(names, "body", body)),
+            people=tuple(tag_person(name, position) for position, name in enumerate(names)),
+            mentions=(*find_mentions(names, "title", title), *find_mentions(names, "body", body)),
             attributions=(Attribution("Outlet", "outlet_itself", 0, 6, "Outlet", outlet_id=f"outlet{number % 40}"),),
             text_hash=key, keys=keys, profile=self._make_profile(event, names, rng),
             duplicate_of=original.id if original else None, duplicate_kind="copy" if original else None,
@@ -204,11 +204,11 @@ def mark_as_threaded(index: Index) -> None:
     update_entry(index, PROGRESS, PROGRESS, lambda _: {})
 
 
-def _tag_person(name: str, position: int) -> TaggedPerson:
+def tag_person(name: str, position: int) -> TaggedPerson:
     return TaggedPerson(person_id(name), name, "mention" if position == 2 else "about", 0.9 - 0.2 * position)
 
 
-def _find_mentions(names: list[str], field: Field, text: str) -> list[Mention]:
+def find_mentions(names: list[str], field: Field, text: str) -> list[Mention]:
     mentions = []
     for name in names:
         end = 0
@@ -229,7 +229,7 @@ def misspell(name: str, rng: random.Random) -> str:
     return f"{name[:index]}{name[index + 1]}{name[index]}{name[index + 2 :]}"
 
 
-def _make_word(rng: random.Random, syllables: int) -> str:
+def make_word(rng: random.Random, syllables: int) -> str:
     return "".join(rng.choice("bcdfghklmnprstvwz") + rng.choice("aeiou") for _ in range(syllables))
 
 

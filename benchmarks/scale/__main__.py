@@ -1,7 +1,8 @@
-"""The cost of a large index: `python -m benchmarks.scale [--sizes 100000 1000000] [--backend NAME] [--keep DIR]`.
+"""The cost of a year of news: `python -m benchmarks.scale [--sizes 36500 365000] [--backend NAME] [--keep DIR]`.
 
-Fills an index of each size with invented stories (`benchmarks/corpus.py`). Then it times searches, pages, a crawl,
-adding stories and a backup, and measures disk and memory.
+Fills an index of each size with invented stories (`news.py`). Then it times the questions of readers, crawls, watches,
+a backfill and takedowns (`year.py`), and fails if an answer lacks the big news that was planted. Further parts time
+mixed searches, adding stories and a backup.
 
 Each index has its own process, and these take turns, so that a busy
 machine slows all sizes equally. No request is repeated. Before each, the web app's cache is emptied and a story is
@@ -10,15 +11,15 @@ written, as during a crawl, which also expires the caches of the index.
 The part `wait` requests pages from a real server. It first searches by celebrity without cached results, and fails if a
 page has no headline about the person. Then it leaves the caches alone, and reads at random times while stories arrive.
 
-The floors for growth need two sizes, and compare CPU time on the embedded index and elapsed time on Elasticsearch. The
-one for the embedded index's front page suits `--sizes 10000 100000`, and may be too loose for the default sizes.
+The floors for growth need two sizes.
 
-Filling takes about an hour for each backend. --keep leaves the embedded indexes in DIR, and the others on the server
-of `make elasticsearch`, for the next run. `--part fill` measures nothing. Exits with status 1 if a result
+--keep leaves the embedded indexes in DIR, and the others on the server of `make elasticsearch`, for the next run.
+`--part fill` measures nothing. Exits with status 1 if a result
 misses its floor.
 """
 
 import argparse
+import os
 import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, closing
@@ -32,10 +33,11 @@ from elasticsearch import Elasticsearch
 
 from aggregator.index import Index, open_index
 from aggregator.search.common_words import update_common_words
-from benchmarks.corpus import fill, time_of
+from benchmarks.corpus import time_of
 from benchmarks.results import Results, median_unit_s
-from benchmarks.scale.crawls import time_crawls
+from benchmarks.scale.news import YEAR_STORIES, fill_indexes, next_number
 from benchmarks.scale.people import API, LITTLE_COVERED, MUCH_COVERED, PLAIN_QUERY
+from benchmarks.scale.report import SizeTable
 from benchmarks.scale.waiting import Arrivals, time_waiting
 from benchmarks.scale.workloads import (
     BATCH_SIZE,
@@ -48,21 +50,22 @@ from benchmarks.scale.workloads import (
     in_own_process,
     rewrite_newest_story,
 )
+from benchmarks.scale.year import YearBenchmark
 from benchmarks.search_speed import BACKENDS, p95
 from tests.elasticsearch_server.session import server
 from tests.support.backends import temporary_server_index
 
-SIZES = (100_000, 1_000_000)
-PARTS = ("read", "backup", "wait", "write", "crawl")  # the last three change the index
+SIZES = (YEAR_STORIES // 10, YEAR_STORIES)
+PARTS = ("questions", "readers", "read", "backup", "wait", "write", "crawl", "watches", "backfill")
 SNAPSHOT_TIMEOUT_S = 1800
 
 
 class ScaleBenchmark:
     """Measures the indexes of one backend. addresses: from the smallest index to the largest."""
 
-    def __init__(self, results: Results, backend: str, addresses: Sequence[str]) -> None:
-        self._results = results
-        self._backend = backend
+    def __init__(self, table: SizeTable, addresses: Sequence[str]) -> None:
+        self.report = table.report
+        self._backend = table.backend
         self._addresses = addresses
 
     def read(self) -> None:
@@ -105,12 +108,6 @@ class ScaleBenchmark:
             self.report("adding a story, CPU", "ms", [writer.finish() for writer in writers])
             self._report_memory("writing", writers)
 
-    def crawl(self) -> None:
-        """Time a crawl of one story."""
-        crawls = time_crawls(self._addresses)
-        self.report("crawl of one story", "s", [median(usage.wall_s for usage in usages) for usages in crawls])
-        self.report("crawl of one story, CPU", "s", [median(usage.cpu_s for usage in usages) for usages in crawls])
-
     def backup(self) -> None:
         """Time `aggregator backup`, or a first snapshot on Elasticsearch."""
         if self._backend == "elasticsearch":
@@ -123,16 +120,6 @@ class ScaleBenchmark:
                 megabytes.append(workload.peak_mb()[0])
         self.report("backup", "s", seconds)
         self.report("backup, memory", "MB", megabytes)
-
-    def report(self, label: str, unit: str, values: Sequence[float]) -> None:
-        """Print a figure for each size. The last one and its ratio to the first are compared with the floors."""
-        name = "_".join((self._backend, *label.replace(",", "").lower().split()))
-        line = f"  {label + ', ' + unit:54s}" + "".join(f"{value:12,.1f}" for value in values)
-        figures = {name: values[-1]}
-        if len(values) > 1:
-            figures[f"{name}_growth"] = growth = values[-1] / values[0]
-            line += f"{growth:8.2f} x"
-        self._results.record(line, **figures)
 
     def _report_memory(self, activity: str, workloads: Sequence[Workload]) -> None:
         own, mapped = zip(*(workload.peak_mb() for workload in workloads), strict=True)
@@ -172,21 +159,23 @@ def _take_snapshot(address: str) -> float:
 def measure(
     results: Results, backend: str, addresses: Mapping[int, str], parts: Sequence[str], arrivals: Arrivals
 ) -> None:
-    """Fill the indexes of one backend, and run the chosen parts."""
-    benchmark = ScaleBenchmark(results, backend, list(addresses.values()))
+    """Run the chosen parts on the indexes of one backend. Those that add stories come last."""
+    table = SizeTable(results, backend)
+    benchmark, year = ScaleBenchmark(table, list(addresses.values())), YearBenchmark(table, addresses)
     counts = []
-    for size, address in addresses.items():
-        fill(address, size)
+    for address in addresses.values():
         with closing(open_index(address)) as index:
-            update_common_words(index, time_of(size))
+            update_common_words(index, time_of(next_number(index)))
             counts.append(index.counts())
     print(f"{backend + ', stories':56s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
     benchmark.report("disk", "MB", [count.size_bytes / 1e6 for count in counts])
     wait: Callable[[], None] = partial(benchmark.wait, arrivals)
-    runs = benchmark.read, benchmark.backup, wait, benchmark.write, benchmark.crawl
-    for part, run in zip(PARTS, runs, strict=True):
+    reading = year.questions, year.readers, benchmark.read, benchmark.backup
+    writing = wait, benchmark.write, year.crawl, year.watches, year.backfill
+    for part, run in zip(PARTS, (*reading, *writing), strict=True):
         if part in parts:
             run()
+            print(f"  the load after the part {part} is {os.getloadavg()[0]:.1f}", flush=True)
     print(f"  this machine counts to a million in {1000 * median_unit_s():.0f} ms")
 
 
@@ -208,8 +197,9 @@ def main() -> None:
         parser.error("--interval, --seconds and --pause must be above 0, and --requests at least 2")
     arrivals = Arrivals(options.interval, options.seconds, options.requests, options.pause)
     results = Results()
-    for backend in options.backend or BACKENDS:
-        with ExitStack() as stack:
+    with ExitStack() as stack:
+        by_backend = {}
+        for backend in options.backend or BACKENDS:
             if backend == "embedded":
                 prefix = f"embedded:{options.keep or stack.enter_context(tempfile.TemporaryDirectory())}/"
             elif options.keep:
@@ -218,7 +208,9 @@ def main() -> None:
                 prefix = stack.enter_context(
                     temporary_server_index(stack.enter_context(server(lasting=True)), f"{uuid4().hex}-")
                 )
-            addresses = {size: f"{prefix}{size}" for size in sorted(options.sizes)}
+            by_backend[backend] = {size: f"{prefix}{size}" for size in sorted(options.sizes)}
+        fill_indexes({address: size for addresses in by_backend.values() for size, address in addresses.items()})
+        for backend, addresses in by_backend.items():
             measure(results, backend, addresses, options.part or PARTS, arrivals)
     if options.part != ["fill"]:
         results.check_floors("scale")

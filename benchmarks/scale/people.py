@@ -14,6 +14,7 @@ from aggregator.index import Index, Search
 from aggregator.query.nodes import Phrase
 from benchmarks.corpus import FILL_TIMEOUT_S, TOPICS, Corpus, person_id
 from benchmarks.scale.client import fetch_page
+from benchmarks.scale.news import BIG_NEWS, NO_TOPIC
 from benchmarks.scale.workloads import rewrite_newest_story
 
 GROUP_SIZE = 20
@@ -56,7 +57,7 @@ def time_people(
 def require_headline(text: str, name: str, path: str) -> None:
     """Raise RuntimeError unless a response has a headline that names the person. An empty page would be too fast."""
     plain = _TAG.sub("", text)
-    if not any(f"{name} {topic}" in plain for topic in TOPICS):
+    if not any(f"{name} {topic}" in plain for topic in (*TOPICS, *BIG_NEWS, NO_TOPIC)):
         raise RuntimeError(f"{path} has no headline that names {name}. If the index was kept, delete and refill it")
 
 

@@ -17,6 +17,7 @@ from aggregator.model import Story
 from aggregator.query.nodes import Between
 from benchmarks.corpus import FILL_TIMEOUT_S, STORIES_PER_DAY, Corpus, time_of
 from benchmarks.scale.client import fetch_page
+from benchmarks.scale.news import YearCorpus, next_number
 from benchmarks.scale.people import choose_people, time_people, time_plain_queries
 from benchmarks.scale.workloads import ReadingWorkload, in_own_process
 
@@ -42,12 +43,12 @@ class Arrivals:
 
 def time_waiting(address: str, arrivals: Arrivals) -> dict[str, list[float]]:
     """Return the milliseconds of each request, by kind. The index keeps the stories that have arrived."""
-    corpus = Corpus()
+    corpus = YearCorpus()
     with (
         closing(open_index(address, timeout_s=FILL_TIMEOUT_S)) as index,
         in_own_process(ReadingWorkload, address) as server,
     ):
-        size = index.counts().stories
+        size = next_number(index)
         count = 1 + UNPREPARED_READS + ceil(arrivals.duration_s / arrivals.interval_s)
         first, *stories = corpus.stories(count, size)
         _add_story(index, first)  # builds the window file

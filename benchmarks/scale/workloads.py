@@ -2,6 +2,7 @@
 
 import gc
 import random
+import resource
 import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -12,6 +13,7 @@ from itertools import islice
 from multiprocessing import get_context
 from multiprocessing.managers import BaseManager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import TypeVar
 from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
@@ -27,15 +29,21 @@ from aggregator.query.nodes import Between
 from aggregator.search import Searcher, SearchRequest, lookup
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
+from aggregator.watch import Watch, add_watch
+from aggregator.watch.checks import check_watches
+from aggregator.watch.store import remove_watch
 from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
-from benchmarks.corpus import SITES, Corpus, Query, make_page_record, misspell, person_id, time_of
+from benchmarks.corpus import SITES, Query, make_page_record, misspell, person_id, time_of
+from benchmarks.scale.news import YearCorpus, next_number
+from benchmarks.scale.questions import Question
 
 NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed requests of each kind
 NAME_KINDS = ("name", "nickname", "misspelt name", "news")
 REPORT_PEOPLE = 3
 LONG_WORD_CHARS = 8  # a search corrects two mistakes in such a word, which is the slowest kind
 BATCH_SIZE, TIMED_BATCHES = 10, 100
+WATCHES, STORIES_PER_CHECK = 20, 20
 
 Request = Query | str  # a search, or the path of a page
 W = TypeVar("W", bound="Workload")
@@ -54,12 +62,16 @@ class Workload:
 
     def __init__(self, address: str) -> None:
         self._index = open_index(address)
-        self._size = self._index.counts().stories
+        self._next_number = next_number(self._index)
         self._peak_mb = 0.0, 0.0
 
     def peak_mb(self) -> tuple[float, float]:
         """Return the peak memory of the process itself, and of its mapped files, which the system can reclaim."""
         return self._peak_mb
+
+    def peak_resident_bytes(self) -> int:
+        """Return the most memory that the process has ever had, including mapped files."""
+        return 1024 * resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
 
     def close(self) -> None:
         """Close the index."""
@@ -81,8 +93,8 @@ class ReadingWorkload(Workload):
 
     def __init__(self, address: str) -> None:
         super().__init__(address)
-        self._corpus = Corpus()
-        self._clock = Clock(ZoneInfo("UTC"), time_of(self._size))
+        self._corpus = YearCorpus()
+        self._clock = Clock(ZoneInfo("UTC"), time_of(self._next_number))
         gazetteer = self._corpus.gazetteer()
         config = Config.load().model_copy(update={"web_rate": 1e9})
         site_names = {f"site{number}": f"Outlet {number}" for number in range(SITES)}
@@ -150,13 +162,54 @@ class ReadingWorkload(Workload):
             self._searcher.find(SearchRequest(request.text, search))
         return self._stop()
 
+    def time_question(self, question: Question) -> Cost:
+        """Like `time_request`, but raises RuntimeError if the answer lacks its news."""
+        self.clear_cache()
+        self._start()
+        answer = self._client.get(question.path).raise_for_status()
+        cost = self._stop()
+        question.check(answer.text)
+        return cost
+
+
+class WatchingWorkload(Workload):
+    """Checks a watch for each of the most covered people. Their messages go to a folder."""
+
+    def __init__(self, address: str) -> None:
+        super().__init__(address)
+        self._corpus = YearCorpus()
+        self._cleanup = ExitStack()
+        self._folder = Path(self._cleanup.enter_context(TemporaryDirectory()))
+        people_file = self._corpus.write_people(self._folder)
+        self._config = Config.load().model_copy(update={"people_file": people_file})
+        for person in map(person_id, self._corpus.names[:WATCHES]):
+            watch = Watch(person, f"celebrity:{person}", (f"file:{self._folder}",), time_of(self._next_number))
+            add_watch(self._index, watch)
+            self._cleanup.callback(remove_watch, self._index, person)
+
+    def check(self) -> Cost:
+        """Add stories, and time the check that follows. Raises RuntimeError if a watch fails."""
+        self._index.put(list(self._corpus.stories(STORIES_PER_CHECK, self._next_number)))
+        self._index.refresh()
+        self._next_number += STORIES_PER_CHECK
+        self._start()
+        result = check_watches(self._index, self._config, time_of(self._next_number))
+        if result.faults or not any(self._folder.glob("*.jsonl")):
+            raise RuntimeError(f"the watches have failed, or have never sent a message: {result}")
+        return self._stop()
+
+    def close(self) -> None:
+        """Remove the watches, and close the index."""
+        self._cleanup.close()
+        super().close()
+
 
 class WritingWorkload(Workload):
     """Stores, deduplicates, groups and indexes further stories, as a crawl does."""
 
     def __init__(self, address: str) -> None:
         super().__init__(address)
-        self._stories = Corpus().stories((TIMED_BATCHES + 1) * BATCH_SIZE, self._size)
+        self._stories = YearCorpus().stories((TIMED_BATCHES + 1) * BATCH_SIZE, self._next_number)
         self._generating_s = 0.0
         self.add_batch()  # loads the stories of the last weeks for comparison
         self._index.refresh()
@@ -187,7 +240,7 @@ class BackupWorkload(Workload):
         """Add a backup to a folder."""
         locations = {"archive_dir": folder / "archive", "digest_dir": folder / "digests"}
         self._start()
-        create_backup(self._index, Config.load().model_copy(update=locations), folder, time_of(self._size))
+        create_backup(self._index, Config.load().model_copy(update=locations), folder, time_of(self._next_number))
         return self._stop()
 
 
@@ -201,7 +254,7 @@ class _Processes(BaseManager):
     """Runs an object in another process."""
 
 
-for _workload in (ReadingWorkload, WritingWorkload, BackupWorkload):
+for _workload in (ReadingWorkload, WatchingWorkload, WritingWorkload, BackupWorkload):
     _Processes.register(_workload.__name__, _workload)
 
 
