@@ -172,3 +172,22 @@ def test_the_file_shrinks_when_it_is_built_again(index, tmp_path):
     with time_machine.travel(later):
         put_and_group(index, [replace(stories[0], id="later", first_seen=later, fetched=later, published=later)])
     assert (tmp_path / "window.sqlite").stat().st_size < size_bytes / 2
+
+
+@pytest.mark.parametrize("history_at", [-30, 0.02, None], ids=["old", "of today", "undated"])
+@pytest.mark.parametrize("is_file_lost", [False, True])
+@pytest.mark.slow
+def test_a_flood_of_history_leaves_news_in_the_window(address, monkeypatch, history_at, is_file_lost):
+    monkeypatch.setattr(window_file, "MAX_READ_STORIES", 5)
+    arrival = {"first_seen": START + timedelta(hours=1), "is_history": True}
+    history = [make_wire_story(f"old{seed}", seed, at=history_at, **arrival) for seed in "pqrstuv"]
+    news = make_wire_story("news", "a")
+    fresh = [make_wire_story("copy", "a", at=0.1), make_wire_story("follow-up", "b", at=0.1, profile=news.profile)]
+    with closing(open_index(address)) as index:
+        put_and_group(index, [news])
+        put_and_group(index, history)
+        if is_file_lost:
+            index.invalidate_caches()
+        copy, follow_up = put_and_group(index, fresh)
+    assert (copy.cluster, copy.duplicate_of) == ("news", "news")
+    assert (follow_up.cluster, follow_up.duplicate_of) == ("news", None)

@@ -24,6 +24,7 @@ from aggregator.query.nodes import (
 )
 from aggregator.query.states import COPY, DATE_ONLY, HIDDEN, HISTORY
 
+IS_HISTORY = "json_extract(story, '$.is_history') IS TRUE"
 _COLUMN_FIELDS = ("id", "site", "cluster", "thread", "duplicate_of")
 _IS_HIDDEN = "EXISTS (SELECT 1 FROM json_each(story, '$.corrections') WHERE json_extract(value, '$.kind') = 'hide')"
 _HAS_PERSON = "EXISTS (SELECT 1 FROM json_each(story, '$.people') WHERE json_extract(value, '$.id') = ?{role})"
@@ -66,7 +67,7 @@ def _keyword_filter(field: ExactField, value: str) -> SqlFilter:
     if field == "is" and value == COPY:
         return SqlFilter("duplicate_of IS NOT NULL")
     if field == "is" and value == HISTORY:
-        return SqlFilter("json_extract(story, '$.is_history') IS TRUE")
+        return SqlFilter(IS_HISTORY)
     if field == "is" and value == HIDDEN:
         return SqlFilter(_IS_HIDDEN)
     if field == "is" and value == DATE_ONLY:
