@@ -13,7 +13,8 @@ from aggregator.cli.arguments.options import Yes
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
 from aggregator.cli.terminal.formatting import format_day, format_time, pluralize
-from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message, spinner
+from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
+from aggregator.cli.terminal.scan_progress import show_scans
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
@@ -73,8 +74,10 @@ def forget_stories(
 
 def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: bool) -> None:
     sites = list_site_domains(config) if takedown.is_site else ()
-    with spinner("scanning the archive") as progress:
-        result = take_down(config, index, takedown, dry_run=dry_run, progress=progress, project_sites=sites)
+    with show_scans(Console(stderr=True), "looking for its stories and pages", index) as status:
+        result = take_down(
+            config, index, takedown, dry_run=dry_run, progress=status.describe, project_sites=sites, track=status.track
+        )
     counts = {"note": result.notes, "page": result.pages, "digest": result.digests, "alert": result.alerts}
     parts = [pluralize(result.stories, "story", "stories"), *(pluralize(count, noun) for noun, count in counts.items())]
     action = "would delete" if dry_run else "deleted"

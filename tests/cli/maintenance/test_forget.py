@@ -1,5 +1,6 @@
 """`aggregator forget`."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -76,3 +77,13 @@ def test_an_invalid_target_is_rejected(run: CliRunner, populated_dir: Path, targ
 
 def test_a_missing_target_is_an_error(run: CliRunner, populated_dir: Path) -> None:
     assert "nothing to forget" in run("forget").stderr
+
+
+@pytest.mark.parametrize("target", [URL, "harbourpost"])
+def test_only_a_terminal_shows_the_progress_of_the_scan(
+    run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch, target: str
+) -> None:
+    assert "reading all stories" not in run("forget", target, "--dry-run").stderr
+    monkeypatch.setenv("TTY_COMPATIBLE", "1")
+    monkeypatch.setenv("TERM", "xterm")
+    assert re.search(r"reading all stories.*[1-9]\d+%", run("forget", target, "--dry-run").stderr)
