@@ -42,7 +42,7 @@ class FurtherSite:
         self._project = Project(Path(stack.enter_context(TemporaryDirectory())), self._site.address)
         self._people_file = self._news.write_people(self._project.folder)
         self._environment = self._project.environment(
-            INDEX=address, PEOPLE_FILE=str(self._people_file), DIGEST_DIR=str(self._project.folder / "digests")
+            CONTACT="desk@paper.example", INDEX=address, PEOPLE_FILE=str(self._people_file), DIGEST_DIR=str(self._project.folder / "digests")
         )
         self._environment |= ALLOCATOR_VARIABLES
         self._environment["PYTHONDONTWRITEBYTECODE"] = ""  # otherwise each command may compile all modules again

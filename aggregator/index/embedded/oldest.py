@@ -14,14 +14,23 @@ _UNDATED = 0  # the time part of the key of a story without a date
 
 def find_oldest(snapshot: FulltextSnapshot, query: Query, limit: int) -> tuple[int, list[FulltextMatch]]:
     """Return the number of matches, and the oldest of them, unsorted. Their `recency` is an age key."""
-    dated_count, dated = snapshot.least_recent(newer_than(query, _UNDATED + ID_MASK), limit)
+    total, matches = snapshot.least_recent(query, limit)
+    if total > limit:
+        matches = _choose_oldest(snapshot, query, matches)
+    return total, [FulltextMatch(match.row, match.score, _reverse_time(match.recency)) for match in matches]
+
+
+def _choose_oldest(snapshot: FulltextSnapshot, query: Query, least_recent: list[FulltextMatch]) -> list[FulltextMatch]:
+    """Return as many of the oldest matches as *least_recent* has, in which undated stories come first."""
+    limit, dated = len(least_recent), least_recent
+    if _time_part(least_recent[0].recency) == _UNDATED:
+        _, dated = snapshot.least_recent(newer_than(query, _UNDATED + ID_MASK), limit)
     # Where the limit falls among stories with the same time, those with the first ids are needed.
-    last_time = _time_part(dated[-1].recency) if dated_count >= limit else _UNDATED
+    last_time = _time_part(dated[-1].recency) if len(dated) == limit else _UNDATED
     earlier = [match for match in dated if _time_part(match.recency) != last_time]
     at_last_time = _restrict(query, _with_recency(last_time, last_time + ID_MASK))
     _, last = snapshot.newest(at_last_time, limit - len(earlier))
-    matches = [FulltextMatch(match.row, match.score, _reverse_time(match.recency)) for match in (*earlier, *last)]
-    return snapshot.total(query), matches
+    return earlier + last
 
 
 def not_older_than(query: Query, age_key: int) -> Query:
