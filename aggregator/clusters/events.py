@@ -232,8 +232,10 @@ class EventGrouper:
 
         Those after *until_hours* count only if they are in these events, which must not be torn apart at that time.
         """
-        terms = {term for event in events for member in event.stories for term in member.lookup}
-        others = self.window.sharing_terms(terms, after=None if story.is_pinned else story)
+        members = [member for event in events for member in event.stories]
+        terms = {term for member in members for term in member.lookup}
+        last_hours = max(until_hours, *(member.posting[0] for member in members))
+        others = self.window.sharing_terms(terms, None if story.is_pinned else story, last_hours)
         later = [other for other in others if story < other and other.id in self._event_of]
         return [other for other in later if other.posting[0] <= until_hours or self._event_of[other.id] in events]
 
