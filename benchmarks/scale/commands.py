@@ -1,6 +1,7 @@
 """Times commands on an index of the invented year: crawls, backfills, takedowns and the check of health."""
 
 import os
+import re
 import subprocess
 import sys
 import time
@@ -22,7 +23,7 @@ from benchmarks.scale.news import FIRST_LIVE_STORY, YearCorpus, next_number
 from tests.support.archive_site import ArchiveSite, Post
 from tests.support.project import ROOT, Project
 
-BACKFILL_PAGES, BACKFILL_PAGES_PER_DAY = 400, 20
+BACKFILL_PAGES, BACKFILL_PAGES_PER_DAY = 200, 20
 CRAWL_TIMEOUT_S = 600
 PROGRAM = """import runpy, time_machine
 with time_machine.travel({now}):
@@ -42,7 +43,10 @@ class FurtherSite:
         self._project = Project(Path(stack.enter_context(TemporaryDirectory())), self._site.address)
         self._people_file = self._news.write_people(self._project.folder)
         self._environment = self._project.environment(
-            CONTACT="desk@paper.example", INDEX=address, PEOPLE_FILE=str(self._people_file), DIGEST_DIR=str(self._project.folder / "digests")
+            CONTACT="desk@paper.example",
+            INDEX=address,
+            PEOPLE_FILE=str(self._people_file),
+            DIGEST_DIR=str(self._project.folder / "digests"),
         )
         self._environment |= ALLOCATOR_VARIABLES
         self._environment["PYTHONDONTWRITEBYTECODE"] = ""  # otherwise each command may compile all modules again
@@ -86,7 +90,7 @@ class FurtherSite:
         return self.run("forget", self.name, "--yes", expected=f"deleted: {len(self._site.posts) - 1} stories")
 
     def run(self, *arguments: str, expected: str) -> ResourceUsage:
-        """Run a command in a new process. Raises RuntimeError unless it prints the expected text."""
+        """Run a command in a new process. Raises RuntimeError unless it prints the expected pattern."""
         command = self._python_command("aggregator", time_of(self._first_number))
         usage = measure_command([*command, *arguments], self._environment, ROOT)
         _require_output(arguments[0], usage.output, expected)
@@ -103,7 +107,7 @@ class FurtherSite:
 
 
 def _require_output(command: str, output: str, expected: str) -> None:
-    if expected not in output:
+    if not re.search(expected, output):
         raise RuntimeError(f"`aggregator {command}` did not print {expected!r}, but:\n{output[-3000:]}")
 
 

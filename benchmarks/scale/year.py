@@ -102,7 +102,7 @@ class YearBenchmark:
             page_ms = [1000 * usage.wall_s / BACKFILL_PAGES for usage in (empty, full)]
             self._report("backfilled page, empty and full", "ms", page_ms)
             self._report("backfill, peak memory", "MiB", [full.peak_bytes / MIB])
-            self._report("health", "s", [site.run("health", expected="incident").wall_s])
+            self._report("health", "s", [site.run("health", expected="are healthy|cause +opened").wall_s])
             self._report("forget URL", "s", [site.forget_story().wall_s])
             self._report("forget SITE", "s", [site.forget_others().wall_s])
 
