@@ -16,7 +16,7 @@ from uuid import uuid4
 from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.schedule.forking import ForkedCommand
-from benchmarks.backfill import ALLOCATOR_VARIABLES, publish_sitemaps
+from benchmarks.backfill import ALLOCATOR_VARIABLES
 from benchmarks.corpus import STORIES_PER_DAY, time_of
 from benchmarks.resources import ResourceUsage, measure_command
 from benchmarks.scale.news import FIRST_LIVE_STORY, YearCorpus, next_number
@@ -72,13 +72,12 @@ class FurtherSite:
                 yield elapsed_s
 
     def backfill(self) -> ResourceUsage:
-        """Fetch the site's own reports on the events of the last weeks of history."""
+        """Fetch the site's own reports on the events of the last days of history."""
         step = STORIES_PER_DAY // BACKFILL_PAGES_PER_DAY
-        for story in self._news.retell(
-            range(FIRST_LIVE_STORY - step * BACKFILL_PAGES, FIRST_LIVE_STORY, step), self.name
-        ):
+        numbers = range(FIRST_LIVE_STORY - step * BACKFILL_PAGES, FIRST_LIVE_STORY, step)
+        for story in self._news.retell(numbers, self.name):
             self._publish(story)
-        self._project.add_site(self.name, **publish_sitemaps(self._site))
+        self._project.add_site(self.name, sitemaps=(self._site.put_sitemap("/sitemap.xml", self._site.posts),))
         return self.run("crawl", "--since", "2000-01-01", "--format", "json", expected=f'"new": {BACKFILL_PAGES},')
 
     def forget_story(self) -> ResourceUsage:
