@@ -35,6 +35,7 @@ class Plan:
     is_by_event: bool
     now: datetime
     is_stored_name: Callable[[str], bool]  # cached for all attempts
+    parsed_at: datetime | None = None  # the time by the clock that has read its dates
 
     @property
     def is_first_page(self) -> bool:
@@ -47,7 +48,7 @@ class Plan:
     def looks_back(self, node: Node) -> bool:
         """Return whether age doesn't count for these words, because they or the filters name a long period."""
         may_look_back = self.request.looks_back and self.search.sort == "relevance" and not self.query.headline
-        return may_look_back and is_long(find_period(self.with_filters(node)), self.now)
+        return may_look_back and is_long(find_period(self.with_filters(node)), self.parsed_at or self.now)
 
     def ages_from(self, node: Node) -> datetime:
         """Return the time from which the ages of stories are counted for these words."""
@@ -66,8 +67,10 @@ class Plan:
 def parse_request(
     request: SearchRequest, index: Index, lookup: Lookup, names: Callable[[], NameRecogniser], now: datetime
 ) -> Plan:
+    present = lookup.when("now") if lookup.when and request.looks_back else None
+    parsed_at = present[0] if present else now
     if request.looks_back and not request.is_literal:
-        request = _reduce_to_period(request, lookup, now)
+        request = _reduce_to_period(request, lookup, parsed_at)
     query = parse_user_query(request.text, index, lookup, is_literal=request.is_literal)
     now, mark, after = _split_cursor(request.search.after, now)
     if not request.is_literal and after is None:
@@ -78,7 +81,7 @@ def parse_request(
     wants_duplicates = not request.search.deduplicated or "copy" in wanted_values(node, "is")
     is_by_event = request.is_by_event and not wants_duplicates and not any(wanted_values(node, "cluster"))
     search = replace(request.search, after=after, deduplicated=not wants_duplicates)
-    return Plan(request, query, search, is_by_event, now, cache(partial(_is_stored_name, index)))
+    return Plan(request, query, search, is_by_event, now, cache(partial(_is_stored_name, index)), parsed_at)
 
 
 def _reduce_to_period(request: SearchRequest, lookup: Lookup, now: datetime) -> SearchRequest:

@@ -15,6 +15,7 @@ from aggregator.text.periods import is_time_expression, parse_period
 EARLIEST = datetime(1000, 1, 1, tzinfo=UTC)
 LATEST = datetime(9000, 1, 1, tzinfo=UTC)
 _MAX_ACROSS_YEARS = timedelta(days=320)  # since 20 November until 5 November is a mistake, and not nearly a year
+_COUNTED_FROM_NOW = re.compile(r"\b(?:today|yesterday|ago)\b", re.IGNORECASE)  # so is since today until Monday
 _AMBIGUOUS_DATE = re.compile(r"\s*(0?[1-9]|1[0-2])([/-])(0?[1-9]|1[0-2])(?:\2(?:20)?(\d\d)\b.*)?", re.DOTALL)
 _ISO_TIME = re.compile(r"\dT\d\d:")  # on a page, its midnight means "no time"; a user or a link means that moment
 _ELAPSED_TIME = re.compile(r"(?:\b|\d)(?:min(?:ute)?s?|h(?:ou)?rs?|h)\b", re.IGNORECASE)  # "3 hours ago", "last 24h"
@@ -122,7 +123,7 @@ def find_current_end(
     when: parses a time, like `Clock.period`.
     """
     words = " ".join(f"{since} to {until}".lower().split())
-    if not is_time_expression(words, IN_OPTION):
+    if _COUNTED_FROM_NOW.search(since) or not is_time_expression(words, IN_OPTION):
         return None
     first, last, whole = when(since), when(until), when(words)
     if not first or not whole or whole[0] != first[0] or (last and last[1] > first[0]):
