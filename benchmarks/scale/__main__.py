@@ -5,7 +5,7 @@ a backfill and takedowns (`year.py`), and fails if an answer lacks the big news 
 mixed searches, adding stories and a backup.
 
 Each index has its own process, and these take turns, so that a busy
-machine slows all sizes equally. No request is repeated. Before each, the web app's cache is emptied and a story is
+machine slows all sizes equally. Before each request, the web app's cache is emptied and a story is
 written, as during a crawl, which also expires the caches of the index.
 
 The part `wait` requests pages from a real server. It first searches by celebrity without cached results, and fails if a

@@ -25,7 +25,8 @@ from benchmarks.corpus import STORIES_PER_DAY, Corpus, make_page_record, make_wo
 
 YEAR_STORIES = 365 * STORIES_PER_DAY
 YEAR = corpus.START.year
-FIRST_LIVE_STORY = YEAR_STORIES - 14 * STORIES_PER_DAY
+LIVE_DAYS = 14
+FIRST_LIVE_STORY = YEAR_STORIES - LIVE_DAYS * STORIES_PER_DAY
 FIRST_LONG_STORY = YEAR_STORIES - YEAR_STORIES // 10  # earlier ones are short unless their event is large, to save time
 BLOCK_STORIES = STORIES_PER_DAY // 2  # are invented together, and no event goes on into the next block
 EVENT_SIZES = {1: 50, 2: 25, 4: 15, 8: 7, 15: 3}  # with their percentages

@@ -35,7 +35,7 @@ from aggregator.watch.store import remove_watch
 from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
 from benchmarks.corpus import SITES, Query, make_page_record, misspell, person_id, time_of
-from benchmarks.scale.news import YearCorpus, next_number
+from benchmarks.scale.news import LIVE_DAYS, YearCorpus, next_number
 from benchmarks.scale.questions import Question
 
 NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed requests of each kind
@@ -124,12 +124,12 @@ class ReadingWorkload(Workload):
         super().close()
 
     def requests(self, turn: int) -> dict[str, Sequence[Request]]:
-        """Return the requests of each kind. All differ. Turn 0 has the most covered people and the latest days."""
+        """Return the requests of each kind. Only days are repeated. Turn 0 has the most covered people."""
         names = self._corpus.names[turn * NAMES :][:NAMES]
         people = [person_id(name) for name in self._corpus.names[turn * NAMES :]]
         queries = dict.fromkeys(self._corpus.queries(2 * OTHER_QUERIES, turn))
         long_words, rng = [word for word in self._corpus.words if len(word) >= LONG_WORD_CHARS], random.Random(turn)
-        days = [self._clock.now.date() - timedelta(days=1 + turn * 2 * PAGES + back) for back in range(2 * PAGES)]
+        days = [self._clock.now.date() - timedelta(days=1 + back % LIVE_DAYS) for back in range(2 * PAGES)]
         month_ago = self._clock.now - timedelta(days=30)
         threads = self._index.top_values(Between(month_ago, None), "thread", (turn + 1) * PAGES)[-PAGES:]
         groups = [people[start : start + REPORT_PEOPLE] for start in range(0, REPORT_PEOPLE * PAGES, REPORT_PEOPLE)]
