@@ -200,12 +200,14 @@ def test_the_newest_stories_come_first_and_the_rest_is_left_for_the_next_crawl(
     spec = {"sitemaps": (site.url("/map.xml"),)}
     limits: dict[str, Any] = {"MAX_STORIES_PER_CRAWL": 2, "CONCURRENT_REQUESTS_PER_DOMAIN": 1}
     first = runner.crawl(spec, [site.address], **limits)
-    assert first.paths == ["/story/1", "/story/2"]
+    assert sorted(first.paths) == ["/story/1", "/story/2"]  # responses are processed concurrently
     assert first.counts.discovered == 4
     assert first.counts.skipped == 2
     second = runner.crawl(spec, [site.address], **limits)
     assert site.statuses("/map.xml") == [200, 304]
-    assert second.paths == ["/story/3", "/story/4"]
+    assert sorted(second.paths) == ["/story/3", "/story/4"]
+    requested = [path for path, _ in site.requests if path.startswith("/story/")]
+    assert requested == ["/story/1", "/story/2", "/story/3", "/story/4"]
 
 
 def test_a_sitemap_lastmod_is_not_used_as_the_publication_date(runner: CrawlRunner, site: MockSite) -> None:
