@@ -37,11 +37,11 @@ markdown_extensions:
 
 # With --strict, each of these warnings fails the build.
 validation:
-  omitted_files: warn
   absolute_links: warn
   unrecognized_links: warn
   anchors: warn
 
+# tests/test_documented.py checks that every page is listed.
 nav:
   - Getting started:
       - Overview: index.md

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from aggregator.config import Config
 from aggregator.spiders.discovery.site import Site
@@ -102,6 +103,13 @@ def test_links_point_to_existing_files_and_headings(page: str) -> None:
         assert target.exists(), file
         if anchor:
             assert anchor in list_anchors(target.read_text(encoding="utf-8")), f"{file}#{anchor}"
+
+
+def test_the_navigation_lists_every_page_once() -> None:
+    """Zensical builds a page that the navigation lacks without a warning."""
+    navigation = yaml.safe_load((ROOT / "mkdocs.yml").read_text(encoding="utf-8"))["nav"]
+    listed_pages = [f"docs/{page}" for page in re.findall(r"[\w/-]+\.md", str(navigation))]
+    assert sorted(listed_pages) == sorted(page for page in PAGES if page.startswith("docs/"))
 
 
 def test_source_paths_in_the_docs_exist() -> None:
