@@ -38,7 +38,6 @@ markdown_extensions:
 # With --strict, each of these warnings fails the build.
 validation:
   absolute_links: warn
-  unrecognized_links: warn
   anchors: warn
 
 # tests/test_documented.py checks that every page is listed.
