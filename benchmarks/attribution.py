@@ -10,21 +10,22 @@ import argparse
 import json
 import sys
 import tempfile
-import time
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
+from statistics import median
 from typing import Any
 
 from aggregator.attribution import Attributor, Outlets, load
 from benchmarks import labelled
 from benchmarks.resources import measure_command
 from benchmarks.results import Results
+from benchmarks.stopwatch import Stopwatch
 from tests.support.attribution_passages import load_passages, score_passages
 
 ROOT = Path(__file__).parent.parent
-PASSES = 3  # over all stories when timing our attributor; the fastest counts
+PASSES = 3  # over all stories when timing our attributor; the median counts
 OURS, CUES = "ours", "cues"
 
 Row = Mapping[str, Any]
@@ -36,6 +37,7 @@ class SystemOutput:
 
     attributions: Mapping[str, Sequence[Row]]
     words_per_s: float
+    thousand_words_units: float = 0.0  # measured only for our own
 
 
 def is_held_out(row: Row) -> bool:
@@ -65,13 +67,15 @@ def run_ours(rows: Sequence[Row], stories: Path, outlets: Outlets) -> SystemOutp
     """Run `aggregator attributions`. Its speed is measured in this process."""
     output = run_program([sys.executable, "-m", "aggregator", "attributions"], stories)
     attributor = Attributor(outlets)
-    durations = []
-    for _ in range(PASSES):
-        start = time.process_time()
-        for row in rows:
-            attributor.attributions(row["title"], row["text"])
-        durations.append(time.process_time() - start)
-    return SystemOutput(parse_output(output.splitlines()), count_words(rows) / min(durations))
+    watches = [Stopwatch() for _ in range(PASSES)]
+    for watch in watches:
+        with watch:
+            for row in rows:
+                attributor.attributions(row["title"], row["text"])
+    words = count_words(rows)
+    words_per_s = words / median(watch.cpu_s for watch in watches)
+    thousand_words_units = 1000 * median(watch.units for watch in watches) / words
+    return SystemOutput(parse_output(output.splitlines()), words_per_s, thousand_words_units)
 
 
 def run_cue_patterns(rows: Sequence[Row], stories: Path, outlets: Outlets) -> SystemOutput:
@@ -158,15 +162,13 @@ def main() -> None:
         inputs = [*invented, *unlabelled]
         stories = labelled.write_jsonl(folder / "stories.jsonl", inputs)
         systems = {OURS: run_ours} if options.no_peers else {OURS: run_ours, CUES: run_cue_patterns}
-        report = {
-            name: collect_figures(rows, system(inputs, stories, outlets), outlets, folder)
-            for name, system in systems.items()
-        }
+        outputs = {name: system(inputs, stories, outlets) for name, system in systems.items()}
+        report = {name: collect_figures(rows, output, outlets, folder) for name, output in outputs.items()}
     print(f"{len(outlets.entries)} outlets; {len(invented)} passages, {len(rows)} stories, {count_words(inputs)} words")
     print_table(report)
     results.figures |= report[OURS]
     if rows:  # the passages alone are too short to be timed
-        results.record_cpu_time(thousand_words=1000 / report[OURS]["words_per_s"])
+        results.figures["thousand_words_units"] = outputs[OURS].thousand_words_units
     else:
         print(f"scored only the test passages: {labelled.describe_missing('attribution')}")
     results.check_floors("attribution")

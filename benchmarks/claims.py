@@ -8,18 +8,19 @@ import argparse
 import json
 import re
 import tempfile
-import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from statistics import median
 from typing import Any
 
 from aggregator.attribution import Attributor, load
 from aggregator.claims import label_text
 from benchmarks import labelled
 from benchmarks.results import Results
+from benchmarks.stopwatch import Stopwatch
 
 FILES = ("headlines", "more_stories", "stories", "denials", "invented")
-TIMED_PASSES = 3  # the fastest counts
+TIMED_PASSES = 3  # the median counts
 
 Row = Mapping[str, Any]
 
@@ -61,17 +62,16 @@ def parse_report(report: str) -> dict[str, float]:
     }
 
 
-def measure_cpu_s(rows: Sequence[Row]) -> float:
-    """Return the CPU seconds to label a story whose credits are known, as they are in a crawl."""
+def measure_story_units(rows: Sequence[Row]) -> float:
+    """Return the CPU time to label a story whose credits are known, as they are in a crawl."""
     attributor = Attributor(load())
     stories = [(row["title"], row["text"], attributor.attributions(row["title"], row["text"])) for row in rows]
-    durations = []
-    for _ in range(TIMED_PASSES):
-        start = time.process_time()
-        for story in stories:
-            label_text(*story)
-        durations.append(time.process_time() - start)
-    return min(durations) / len(rows)
+    watches = [Stopwatch() for _ in range(TIMED_PASSES)]
+    for watch in watches:
+        with watch:
+            for story in stories:
+                label_text(*story)
+    return median(watch.units for watch in watches) / len(rows)
 
 
 def main() -> None:
@@ -99,7 +99,7 @@ def main() -> None:
     )
     results.figures |= {"denials_found": correct / actual, "denial_precision": correct / (claimed or 1), "grave": grave}
     print(f"denials: {correct} of {actual} found, {correct} of {claimed} correct")
-    results.record_cpu_time(story=measure_cpu_s(read_rows("stories") + read_rows("denials")))
+    results.figures["story_units"] = measure_story_units(read_rows("stories") + read_rows("denials"))
     print(f"CPU time per story: {results.figures['story_units']:.2f} units")
     results.check_floors("claims")
 

@@ -29,6 +29,7 @@ from aggregator.people import tagger
 from benchmarks import labelled
 from benchmarks.environments import add_peers_option, python_with
 from benchmarks.results import Results
+from benchmarks.stopwatch import Stopwatch
 
 ORDERS = 10
 HISTORY = timedelta(days=14)
@@ -109,26 +110,25 @@ def shuffle_stories(rows: Sequence[Row]) -> Streams:
 
 def score_full_texts(results: Results, rows: Sequence[Row], orders: Streams, root: Path, folder: Path) -> None:
     """Score our clustering of full texts. They have no dates, so they are spaced a minute apart."""
-    started_s = time.process_time()
-    profiles = {row["id"]: profile(row["title"], row["text"]) for row in rows}
-    cost_ms = 1000 * (time.process_time() - started_s) / len(rows)
-    slowest_ms = 0.0
+    with Stopwatch() as profiling:
+        profiles = {row["id"]: profile(row["title"], row["text"]) for row in rows}
+    slowest_units = 0.0
     for name, streams in orders.items():
-        started_s = time.process_time()
         assignments = []
-        for stream in streams:
-            times = {row["id"]: NOON + timedelta(minutes=number) for number, row in enumerate(stream)}
-            assignments.append(
-                assign_events([ClusterInput(id, profiles[id], published, published) for id, published in times.items()])
-            )
-        assign_ms = 1000 * (time.process_time() - started_s) / sum(map(len, streams))
+        with Stopwatch() as assigning:
+            for stream in streams:
+                times = {row["id"]: NOON + timedelta(minutes=number) for number, row in enumerate(stream)}
+                stories = [ClusterInput(id, profiles[id], published, published) for id, published in times.items()]
+                assignments.append(assign_events(stories))
+        story_count = sum(map(len, streams))
+        assign_ms = 1000 * assigning.cpu_s / story_count
         scores = [_score(root, folder, clusters, stream) for clusters, stream in zip(assignments, streams, strict=True)]
         results.record(
             f"ours, {name}: {_format_scores(scores)}, assigning a story takes {assign_ms:.2f} ms", **{name: _f1(scores)}
         )
-        slowest_ms = max(cost_ms + assign_ms, slowest_ms)
-    results.record(f"a profile takes {cost_ms:.2f} ms")
-    results.record_cpu_time(story=slowest_ms / 1000)
+        slowest_units = max(assigning.units / story_count, slowest_units)
+    results.record(f"a profile takes {1000 * profiling.cpu_s / len(rows):.2f} ms")
+    results.figures["story_units"] = profiling.units / len(rows) + slowest_units
 
 
 def score_baseline(results: Results, orders: Streams, root: Path, folder: Path) -> None:

@@ -109,7 +109,8 @@ def main() -> None:
     print_table(runs, scores)
     costs = {key: value for key, value in asdict(runs[OURS]).items() if key != "answers"}
     results.figures |= scores_to_figures(scores[OURS]) | costs
-    results.record_cpu_time(build=runs[OURS].build_s, cold_start=runs[OURS].cold_start_cpu_s)
+    results.figures["build_units"] = runs[OURS].build_s / runs[OURS].unit_s
+    results.figures["cold_start_units"] = runs[OURS].cold_start_cpu_s / runs[OURS].unit_s
     report_ratios(results, runs)
     report_coverage(results, gazetteer)
     if missing_data:

@@ -5,7 +5,6 @@ It uses invented stories (`benchmarks/corpus.py`) in an embedded index. --index 
 
 import argparse
 import tempfile
-import time
 from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
@@ -17,6 +16,7 @@ from aggregator.report import build_report
 from aggregator.text.days import Clock
 from benchmarks.corpus import Corpus, fill, time_of
 from benchmarks.results import Results
+from benchmarks.stopwatch import Stopwatch
 
 PEOPLE = 3
 PERIODS_DAYS = (7, 30, 365)
@@ -30,12 +30,12 @@ def measure(folder: Path, stories: int) -> Results:
     with closing(open_index(f"embedded:{folder}")) as index:
         people = [bucket.value for bucket in index.top_values(Everything(), "celebrity", PEOPLE)]
         for days in PERIODS_DAYS:
-            started_s = time.process_time()
-            report = build_report(index, gazetteer, people, Between(clock.now - timedelta(days=days), None), clock)
-            elapsed_s = time.process_time() - started_s
+            period = Between(clock.now - timedelta(days=days), None)
+            with Stopwatch() as watch:
+                report = build_report(index, gazetteer, people, period, clock)
             covered = sum(person.totals.stories for person in report.people)
-            print(f"{stories:,} stories, {days} days: {elapsed_s:.2f} s of CPU for a report on {covered:,} stories")
-            results.record_cpu_time(**{f"days_{days}": elapsed_s})
+            print(f"{stories:,} stories, {days} days: {watch.cpu_s:.2f} s of CPU for a report on {covered:,} stories")
+            results.figures[f"days_{days}_units"] = watch.units
     return results
 
 

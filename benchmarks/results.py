@@ -24,11 +24,6 @@ class Results:
         self.figures |= figures
         print(text, flush=True)
 
-    def record_cpu_time(self, **seconds: float) -> None:
-        """Record CPU times as `NAME_units`."""
-        unit = median_unit_s()
-        self.figures |= {f"{name}_units": value / unit for name, value in seconds.items()}
-
     def missed_floors(self, section: str) -> list[str]:
         """Return a message for each missed floor of the section. A name that ends in _max is an upper limit."""
         failures = []

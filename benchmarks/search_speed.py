@@ -32,6 +32,7 @@ from aggregator.web.server import create_server, listen
 from benchmarks.corpus import Corpus, Query, mark_as_threaded
 from benchmarks.peers.fts5 import Fts5
 from benchmarks.results import Results
+from benchmarks.stopwatch import Stopwatch
 from tests.elasticsearch_server.session import server as elasticsearch
 
 BACKENDS = ("embedded", "elasticsearch")
@@ -193,9 +194,10 @@ def measure_backend(results: Results, name: str, address: str, corpus: Corpus, s
     searcher = make_searcher(index, corpus)
     time_queries(corpus.queries(24), lambda query: searcher.find(make_request(query)))  # warms the caches
     print(f"{name}, {size:,} stories, one client:")
-    started_s = time.process_time()
-    report_times(results, name, time_queries(corpus.queries(QUERIES), lambda query: searcher.find(make_request(query))))
-    results.record_cpu_time(**{f"{name}_query": (time.process_time() - started_s) / QUERIES})
+    with Stopwatch() as watch:
+        query_times = time_queries(corpus.queries(QUERIES), lambda query: searcher.find(make_request(query)))
+    report_times(results, name, query_times)
+    results.figures[f"{name}_query_units"] = watch.units / QUERIES
     print(f"  {results.figures[f'{name}_query_units']:.2f} units of this process's CPU time per query")
     turns = [measure_concurrent(address, turn) for turn in range(TURNS)]
     print(f"  each turn of {CLIENTS} clients: {', '.join(f'{rate:,.0f}' for rate, _ in turns)} queries/s")

@@ -41,6 +41,7 @@ from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
 from benchmarks.corpus import START, Corpus, fill, person_id, time_of
 from benchmarks.results import Results
+from benchmarks.stopwatch import Stopwatch
 
 START_TIMEOUT_S = 300.0  # includes filling the index
 TRIES = 5  # requests for each page whose CPU time is measured
@@ -73,18 +74,18 @@ def measure_page_cpu(results: Results, folder: Path, size: int) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
         app_context = AppContext(config, index, corpus.gazetteer(), lambda: clock)
         app_context.prepare()
-        client, cpu_s_by_path = TestClient(create_app(app_context)), dict[str, float]()
+        client, units_by_path = TestClient(create_app(app_context)), dict[str, float]()
         for kind, path in list_requests(corpus, clock.now.date() - timedelta(days=1)):
             for _ in range(TRIES if kind in ("page", "feed") else 0):
                 index.load([next(new_stories)])
                 index.refresh()
-                started_s = time.process_time()
-                client.get(path).raise_for_status()
-                cpu_s_by_path[path] = min(cpu_s_by_path.get(path, math.inf), time.process_time() - started_s)
-    slowest = sorted(cpu_s_by_path, key=cpu_s_by_path.__getitem__, reverse=True)[:SLOWEST_SHOWN]
+                with Stopwatch() as watch:
+                    client.get(path).raise_for_status()
+                units_by_path[path] = min(units_by_path.get(path, math.inf), watch.units)
+    slowest = sorted(units_by_path, key=units_by_path.__getitem__, reverse=True)[:SLOWEST_SHOWN]
     for path in slowest:
-        print(f"  {1000 * cpu_s_by_path[path]:5.0f} ms of CPU {path}")
-    results.record_cpu_time(page=cpu_s_by_path[slowest[0]])
+        print(f"  {units_by_path[path]:5.1f} units of CPU time: {path}")
+    results.figures["page_units"] = units_by_path[slowest[0]]
     results.record(f"{size:,} stories: a page takes {results.figures['page_units']:.1f} units at most")
 
 
