@@ -147,8 +147,8 @@ class EventGrouper:
     def assign(self, stories: Iterable[WindowStory], history_ids: Container[str] = ()) -> dict[str, EventMatch]:
         """Find the events of stories that were added. The result also has other stories whose event has changed.
 
-        history_ids: those that affect only the events of their own time. Otherwise each turn of a backfill, which
-        works backwards, would assign all the stories of the earlier turns again.
+        history_ids: those that affect only the events of their own time, which then affect no others in turn. Otherwise
+        one page of a backfill could have all the later stories assigned again.
         """
         queue = list(stories)
         # Each queued story has the time up to which it may affect other events.
@@ -160,16 +160,17 @@ class EventGrouper:
             until_hours = queued.pop(story, inf)
             previous = self._event_of.get(story.id)
             event = self._choose_event(story, previous)
-            if event is previous:
+            if event is previous or (until_hours < inf and _still_starts(story, previous, event)):
                 continue
             self.detach(story.id)
             self._attach(story, event)
             self._changed[event] = None
             if story.is_pinned or story.posting[0] <= latest_hours:
+                next_until_hours = inf if until_hours == inf else -inf  # only news is passed on to further events
                 for affected in self._affected_stories([previous, event] if previous else [event], story, until_hours):
                     if affected not in queued:
                         heappush(queue, affected)
-                    queued[affected] = max(until_hours, queued.get(affected, until_hours))
+                    queued[affected] = max(next_until_hours, queued.get(affected, -inf))
         for event in list(self._changed):
             self._split(event)
         if self.window.is_multilingual:
@@ -321,6 +322,12 @@ class EventGrouper:
                     matches[story.id] = EventMatch(event.id, reason)
                     self._reported[story.id] = event.id
         return matches
+
+
+def _still_starts(story: WindowStory, previous: _Event | None, chosen: _Event) -> bool:
+    """Return whether the first story of an event has found no other, so that its event need not be built again."""
+    is_new = not chosen.id and not chosen.stories
+    return is_new and previous is not None and previous.stories[0] is story
 
 
 def _was_seen_before(story: WindowStory, other: WindowStory) -> bool:

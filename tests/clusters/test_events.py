@@ -139,3 +139,19 @@ def test_a_new_story_does_not_join_a_deleted_one() -> None:
     grouper = EventGrouper([replace(make_cluster_input(BAKERY, 1), event="bakery1")])
     grouper.remove("bakery1")
     assert grouper.add_and_assign([make_cluster_input(BAKERY, 2)]) == {"bakery2": EventMatch("bakery2")}
+
+
+def test_history_finds_the_same_events_in_any_order(rng):
+    for _ in range(10):
+        grouper = EventGrouper()
+        for story in rng.sample(STREAM, len(STREAM)):
+            grouper.assign([grouper.put(story)], history_ids={story.id})
+        events = {story.id: grouper.event_id(story.id) for story in STREAM}
+        assert get_groups(events) == get_groups(assign_in_batches([STREAM]))
+
+
+def test_history_does_not_rebuild_a_later_event_that_only_resembles_it():
+    later = [make_cluster_input(event, 1, after=hours * HOUR) for event, hours in ((CAFE, 230), (TRIAL, 231))]
+    grouper = EventGrouper([replace(story, event="cafe1") for story in later])
+    matches = grouper.assign([grouper.put(make_cluster_input(CAFE))], history_ids={"cafe0"})
+    assert list(matches) == ["cafe0"]
