@@ -167,3 +167,12 @@ def test_history_moves_although_its_copy_was_fetched_after_it_went_missing(confi
     for pages in ([page], [copy_page(page, 1)], [gone, copy_page(page, 3)], [copy_page(page, 4)]):
         process_pages(config, *pages)
     assert_urls(config, [copy_page(page, 4).url])
+
+
+def test_a_retraction_at_a_further_url_is_not_ignored(config):
+    page = make_dated_page(0, FETCHED - HOUR)
+    notice = "Retraction: This article has been retracted because its claims were false."
+    process_pages(config, page)
+    process_pages(config, with_sentence(copy_page(page, 100), notice))
+    for (story,) in stored_and_replayed(config):
+        assert story.is_withdrawn
