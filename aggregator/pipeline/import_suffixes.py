@@ -57,7 +57,9 @@ def clean_body(body: str, story: Story) -> str:
     """
     candidates = [remove_footer(body, story.url, story.title, name) for name in _outlet_keys(story)]
     shortest = min(candidates, key=len, default=body)
-    if not html_to_text(body[len(shortest) :]).startswith(story.title):  # a footer begins "The post …" or the like
+    footer = body[len(shortest) :]
+    has_links = footer.count("<a ") == 2  # without them, it may be a sentence that credits the outlet
+    if has_links and not html_to_text(footer).startswith(story.title):  # a footer begins "The post …" or the like
         body = shortest
     body = remove_more_link(body, story.url)
     text = strip_omitted_count(parse_body(body))

@@ -150,3 +150,10 @@ def test_a_final_link_to_another_post_stays():
 def test_a_sentence_that_repeats_the_headline_and_names_the_outlet_stays():
     sentence = f"{TITLE} on Sunday, her agent tells The Tattler."
     assert parse_story(RECORD | {"title": TITLE, "content": f"<p>{sentence}</p>"}, "", NOON).body == sentence
+
+
+@pytest.mark.parametrize("layout", ["She was in town.\n{}", "<p>She was in town.</p><p>{}</p>"])
+def test_a_last_sentence_with_the_headline_and_the_outlet_stays(layout):
+    sentence = "A rep for Tamsin Orrery denied the claim to Tattler."
+    record = {"url": "https://tattler.example/news/1", "title": "Tamsin Orrery", "body": layout.format(sentence)}
+    assert parse_story(record, "tattler", NOON).body.endswith(sentence)
