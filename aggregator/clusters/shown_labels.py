@@ -17,6 +17,7 @@ MIN_LOWER_CASE_WORDS = 3  # of a quotation; the title of a film or a song has fe
 
 _ACCUSATIONS = read_sections(Path(__file__).with_name("data") / "allegations.txt")
 _ACCUSATION = re.compile(rf"\b(?:{'|'.join(_ACCUSATIONS['accusations'] + _ACCUSATIONS['crimes'])})\b", re.IGNORECASE)
+_NO_CHARGE = re.compile(r"\b(?:not|won['’]t) face\b", re.IGNORECASE)
 _QUOTATION = re.compile(r"""["“][^"“”]+["”]|(?<!\w)['‘](?!s\b|\d)\S.*?['’](?!\w)""")
 _LOWER_CASE_WORD = re.compile(r"""(?:^.|\s)[a-z]""")
 
@@ -66,7 +67,7 @@ def _is_reliable(evidence: Evidence, start: int) -> bool:
         case "on_record":  # to call a headline "on the record" tells its reader nothing
             return evidence.field == "body" and _quotes_speech(evidence.sentence)
         case "allegation":
-            return bool(_ACCUSATION.search(evidence.sentence))
+            return bool(_ACCUSATION.search(evidence.sentence)) and not _NO_CHARGE.search(evidence.sentence)
         case _:
             return True
 
