@@ -17,6 +17,7 @@ from aggregator.model import Story
 from aggregator.query.nodes import Between, Everything, Exact, Node, all_of
 from aggregator.ranking.events import NOT_WITHDRAWN, latest_time
 from aggregator.ranking.past.milestones import Milestone, find_milestones
+from aggregator.ranking.past.outcomes import invites_denial
 from aggregator.ranking.wording import has_wording
 from aggregator.report.sections import Chronology, ChronologyLine, ChronologyQuote
 from aggregator.revisions.marks import story_marks
@@ -33,7 +34,10 @@ REACH_TOLERANCE = timedelta(days=7)  # a site need not have published on the ver
 
 @dataclass(frozen=True)
 class ChronologyBuilder:
-    """site_name: gives the name of a site's outlet. hidden: the sites whose headlines are left out."""
+    """Builds the timelines of one period.
+
+    site_name: gives the name of a site's outlet. hidden: the sites whose headlines are left out.
+    """
 
     index: Index
     clock: Clock
@@ -95,8 +99,7 @@ class ChronologyBuilder:
         label = show_label(citation)
         if citation is None or label is None or label.sentence == shown.title:
             return None
-        # Over weeks, an event collects denials of details. Only a rumour or an allegation is likely to be their target.
-        is_red = label.is_red and shown.evidence is not None and shown.evidence.label not in ("on_record", "denial")
+        is_red = label.is_red and invites_denial(shown)
         heading = label.heading if is_red else PLAIN_HEADING
         return self._quote(denials[citation.story], heading, label.sentence, is_red=is_red)
 
@@ -138,7 +141,7 @@ def _match_event(story: Story) -> Node:
 
 def _build_legal_query(story: Story, people: Collection[str], day: date) -> str:
     """Return the search for the legal news of a story's people from this day on. Empty if it is no legal matter."""
-    if "law" not in story.happenings:
+    if "law" not in story.happenings and not has_wording(story.title, "accusation"):
         return ""
     subjects = [f"celebrity:{id}" for id in story.subject_ids if id in people or not people]
     whose = f"({' OR '.join(subjects)})" if len(subjects) > 1 else "".join(subjects)

@@ -5,6 +5,7 @@ import pytest
 from aggregator.query.nodes import Everything
 from aggregator.ranking.past.filler import is_round_up
 from aggregator.ranking.past.headlines import find_main_headlines
+from aggregator.ranking.past.milestones import find_milestones
 from aggregator.ranking.past.outcomes import find_later_headlines
 from aggregator.ranking.past.reading import MAX_EVENT_STORIES, find_events, read_ends
 from tests.support.past_year import CHARGE, DIVORCE, DROPPED, HER, HIM, OTHERS, make_event, store, story_id
@@ -31,6 +32,8 @@ SUED = f"{HIM} sued for fraud by his former manager"
         (SUED, DROPPED, False),
         (SUED, f"{HIM} settles lawsuit over a garden fence", False),
         (CHARGE, f"{HER} fraud charges dropped by prosecutors", False),
+        (CHARGE, f"{HIM} wins bid to delay fraud trial", False),
+        (f"{HIM} reportedly still hospitalized", f"{HIM} rep debunks health rumors", False),
         (CHARGE, f"{HIM} cancels a concert", False),
     ],
 )
@@ -71,3 +74,17 @@ def test_only_the_ends_of_a_large_event_are_read(index):
 )
 def test_a_round_up_has_the_news_of_several_people(title, expected):
     assert is_round_up(*make_event("2025-03-01", title)) is expected
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_repeat"),
+    [
+        (f"{HIM} arrested in Miami", f"{HIM} released without charge in Miami", False),
+        (f"{HIM} marries {HER} in Miami", f"{HIM} arrested for assault in Miami", False),
+        (f"{HIM} arrested in Miami", f"{HIM} arrested at a party in Miami", True),
+    ],
+)
+def test_a_timeline_leaves_out_only_the_same_news_of_the_next_day(index, first, second, is_repeat):
+    store(index, [*make_event("2025-05-05", first, 9), *make_event("2025-05-06", second, 3)])
+    titles = [story.title for story, _ in find_milestones(index, Everything(), ["tavian-brightwater"])]
+    assert titles == ([first] if is_repeat else [first, second])

@@ -78,7 +78,12 @@ def _is_own_news(event: PastEvent, people: Collection[str]) -> bool:
 
 def _repeats(story: Story, other: Story) -> bool:
     """One piece of news is often split into two events."""
-    if abs(story.time - other.time) >= SAME_NEWS or topic_words(story).isdisjoint(topic_words(other)):
+    if abs(story.time - other.time) >= SAME_NEWS:
+        return False
+    if MAJOR_HAPPENINGS.intersection(story.happenings).difference(other.happenings):
+        return False
+    min_shared_words = 2 if "arrest" in other.happenings else 1  # the release may name the same town
+    if len(topic_words(story) & topic_words(other)) < min_shared_words:
         return False
     earlier, later = in_order([story, other])
     return not takes_back(later.title, [earlier.title]) and not undoes(later, earlier)

@@ -87,6 +87,14 @@ def judge_aftermath(shown: Story, stories: Sequence[Story]) -> Aftermath:
     return Aftermath(next(iter(certain), None), tuple(outcomes))
 
 
+def invites_denial(shown: Story) -> bool:
+    """Return whether a denial in its event probably answers this story, because it is a rumour or an allegation.
+
+    Over weeks, the event of any other news collects denials of details.
+    """
+    return shown.evidence is not None and shown.evidence.label not in ("on_record", "denial")
+
+
 def first_reports(outcomes: Sequence[Story]) -> list[Story]:
     """Leave out each story that was published within SAME_OUTCOME of one that comes before it and is kept."""
     distinct: list[Story] = []
@@ -133,6 +141,8 @@ def _denies_in_headline(later: Story, shown: Story) -> bool:
         return False
     if later.event_id == shown.event_id:
         return denies(later, shown) or reverses(later, shown)
+    if "health" in shown.happenings:  # an illness attracts rumours, and to deny one of them is not to deny the illness
+        return False
     return denies(later, shown) and reverses(later, shown) and _is_same_case(later, shown)
 
 

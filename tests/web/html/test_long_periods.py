@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from aggregator.claims.stage import label_claim
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.past_year import (
     CANCELLED,
@@ -149,3 +150,18 @@ def test_half_of_the_top_ten_are_deaths_at_most_and_the_pages_have_each_event_on
 def test_who_died_begins_with_twenty_different_people(crowded):
     text = " ".join(list_headlines(get_page(crowded, "/search?q=who died in 2025")))
     assert sum(name in text for name in OTHERS) == 20
+
+
+@pytest.mark.parametrize("path", [f"/?{YEAR}", f"/search?q={HER} in 2025"])
+@pytest.mark.parametrize(("title", "is_red"), [(DIVORCE, False), (f"{HER} reportedly files for divorce", True)])
+def test_only_a_rumour_is_called_denied_but_the_denial_is_always_quoted(index, path, title, is_red):
+    denial = f"{HER} denies that she files for divorce over money"
+    stories = [*make_event("2025-03-14", title, 5), *make_event("2025-03-18", denial, event=title)]
+    page = get_page(store(index, list(map(label_claim, stories))), path)
+    assert denial in get_text(page)
+    assert bool(page.cssselect(".evidence.denial")) is is_red
+
+
+def test_a_search_with_a_bare_year_is_followed_as_it_was_typed(year):
+    (button,) = get_page(year, f"/search?q={HER} 2025").cssselect("[name=searches]")
+    assert button.get("value") == "+q=Odalys+Merrowick+2025"

@@ -149,3 +149,9 @@ def test_a_busy_year_has_its_largest_events(index):
     events = [make_event(day, title, 35 - n) for n, (day, title) in enumerate(titles.items())]
     client = store(index, [story for event in events for story in event])
     assert list(read_lines(get_page(client, f"{HERS}?{YEAR}"))) == list(titles.values())[:14]
+
+
+def test_an_accusation_without_the_topic_leads_to_later_legal_news(index):
+    title = f"{HIM} behaviour was an open secret, says accuser"
+    page = get_page(store(index, make_event("2025-03-01", title, 3)), f"{HIS}?{YEAR}")
+    assert "Later legal news" in get_text(read_lines(page)[title])
