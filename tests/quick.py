@@ -9,6 +9,7 @@ import multiprocessing.util
 import socket
 import sys
 from collections.abc import Generator
+from textwrap import fill
 from typing import Any, NoReturn
 
 import pytest
@@ -102,6 +103,11 @@ def pytest_unconfigure(config: pytest.Config) -> None:
     reporter.write_line("a socket or start a process, except for those of the main job (tests/test_main_job.py).")
     if "not slow" in config.option.markexpr:
         reporter.write_line("The tests that are marked as slow were left out too.")
+    if config.args_source == pytest.Config.ArgsSource.ARGS:
+        paths = ", ".join(config.args)
+        reporter.write_line(
+            fill(f"All tests outside these paths were left out, and `make test-quick` adds them: {paths}.", 100)
+        )
     reporter.write_line("`make test-all` runs everything. CONTRIBUTING.md says what that installs.")
 
 
