@@ -4,7 +4,7 @@ import shlex
 from collections import Counter
 
 from aggregator.drops import Consent
-from aggregator.fetch.reason_groups import BUSY_STATUS, LINK_FAULTS, NETWORK_FAILURES
+from aggregator.fetch.reason_groups import BUSY_STATUS, LINK_FAULTS, NETWORK_FAILURES, REDIRECT_LOOP
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import MIN_PLACEHOLDER_PAGES, site_state, site_status
 from aggregator.operations.site_summary import format_advice, format_reasons, format_state
@@ -18,7 +18,8 @@ def describe_failed_crawl(site: str, counts: CrawlCounts, *, has_response: bool 
     if counts.is_blocked_by_pipeline:
         return "a failing pipeline kept all new stories out; see `aggregator quarantine list`"
     if counts.is_plain_spider:
-        has_only_bad_links = has_response and LINK_FAULTS.issuperset(counts.failed_requests)
+        link_faults = LINK_FAULTS - {REDIRECT_LOOP}  # if every page loops, the site may want a cookie
+        has_only_bad_links = has_response and link_faults.issuperset(counts.failed_requests)
         if counts.yielded_items or has_only_bad_links or not counts.failed_requests:
             return ""
         return f"its spider yielded no item, and {_describe_requests(site, counts.failed_requests)}"

@@ -7,6 +7,7 @@ from aggregator.query.field_gaps import close_time_gaps
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import Between, Node, all_of, conditions
 from aggregator.query.periods import find_period
+from aggregator.report.periods import MAX_PERIOD
 from aggregator.search.parsing import parse_words
 from aggregator.search.times import split_time
 from aggregator.text.days import Clock
@@ -24,12 +25,15 @@ def take_typed_period(query: str, dates: Between | None, lookup: Lookup, clock: 
     rest, typed = _split_period(query, lookup)
     if typed is None:
         return query, dates
+    if typed.end is None or typed.end > clock.now:
+        # The link of a weekly watch has dates, and ignores "today". A period that can't be reported stays a filter.
+        can_be_reported = typed.start is not None and clock.now - MAX_PERIOD < typed.start < clock.now
+        if dates or not rest or not can_be_reported:
+            return query, dates
     if dates is None and typed.start is None:  # it would become a week
         raise BadInput(f"the period in {query[:200]!r} has no start; name both ends, or a month or a year")
     if dates is None:
         return rest, typed
-    if typed.end is None or typed.end > clock.now:  # as in the link of a weekly watch, which ignores "today"
-        return query, dates
     period = find_period(all_of(typed, dates))
     if period and period.start and period.end and period.start >= period.end:
         raise BadInput(f"the period in {query[:200]!r} is outside the report's dates; leave out one of the two")
@@ -43,8 +47,8 @@ def _split_period(query: str, lookup: Lookup) -> tuple[str, Between | None]:
     required = [part for part in conditions(parse_words(text, lookup).node) if isinstance(part, Between)]
 
     def remove_range(match: re.Match[str]) -> str:
-        is_range = match["field"] and isinstance(parse_words(match["field"], lookup).node, Between)
-        return "" if is_range else match[0]
+        is_required = match["field"] and parse_words(match["field"], lookup).node in required
+        return "" if is_required else match[0]
 
     rest = _FIELD.sub(remove_range, text) if required else text
     return rest.strip().removeprefix("AND "), find_period(all_of(*ranges, *required))

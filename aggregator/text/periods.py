@@ -75,16 +75,17 @@ def _parse(text: str) -> TimeExpression | None:
 
 def _parse_pair(text: str) -> TimeExpression | None:
     """A range from one time to another, or two adjacent times."""
+    resolve_range = _past_range if text.startswith(("last ", "between last ")) else _range
     if (match := _AND.fullmatch(text)) and (ends := _parse_ends(match["first"], match["last"])):
         if match["between"]:
-            return TimeExpression(partial(_range, *ends), ANYWHERE)
+            return TimeExpression(partial(resolve_range, *ends), ANYWHERE)
         return TimeExpression(partial(_union, *ends), min(end.context for end in ends))
     separators = sorted(_TO.finditer(text), key=lambda match: -len(match[0]))  # a short dash may be part of a date
     for separator in separators:
         if ends := _parse_ends(text[: separator.start()], text[separator.end() :]):
             is_unambiguous = separator[0].strip().isalpha() or any(map(str.isdigit, text))
             context = ANYWHERE if is_unambiguous else min(end.context for end in ends)
-            return TimeExpression(partial(_range, *ends), context)
+            return TimeExpression(partial(resolve_range, *ends), context)
     return None
 
 
@@ -110,6 +111,11 @@ def _range(first: TimeExpression, last: TimeExpression, now: datetime) -> Period
     start, _ = first.resolve(now)
     if start <= now and not _ends_after(last, start, now) and (next_end := _find_next_end(last, now, start + _YEAR)):
         return start, next_end
+    return _past_range(first, last, now)
+
+
+def _past_range(first: TimeExpression, last: TimeExpression, now: datetime) -> Period:
+    start, _ = first.resolve(now)
     _, end = last.resolve(now)
     for days_earlier in (0, 7, 365):  # "from friday to monday", "from 28 december to 3 january"
         if start - timedelta(days=days_earlier) < end:

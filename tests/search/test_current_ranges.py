@@ -105,3 +105,8 @@ def test_a_search_finds_the_stories_of_a_range_that_is_not_over(index):
     searcher = Searcher(index, lambda: GAZETTEER, build_lookup(lambda: GAZETTEER, clock.period), clock.now)
     in_range, in_month = (searcher.find(SearchRequest(text)) for text in ("1 to 30 november", "published:2026-11"))
     assert in_range.response.total == in_month.response.total > 0
+
+
+def test_a_range_that_begins_with_last_is_over():
+    clock = make_clock("2027-01-06")
+    assert clock.period("last monday to friday") == (clock.since("2026-12-28"), clock.until("2027-01-01"))

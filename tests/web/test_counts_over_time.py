@@ -82,6 +82,18 @@ def test_a_report_covers_the_period_in_its_query(client, query):
     assert get_text(get_page(client, f"/report?q={query}")) == get_text(expected)
 
 
+@pytest.mark.parametrize(
+    "query",
+    ["regatta until:today", "regatta since:2015", "since:2025", "regatta (cup OR since:2025-06-01) since:2025"],
+)
+def test_any_query_that_a_watch_accepts_has_a_report(client, query):
+    assert client.get(f"/report.xlsx?q={query}").status_code == 200
+
+
+def test_a_report_refuses_a_past_period_without_a_start(client):
+    assert "has no start" in get_text(get_page(client, "/report?q=regatta until:2025", 400))
+
+
 def test_a_report_refuses_dates_outside_the_period_in_its_query(client):
     assert "leave out one of the two" in get_text(get_page(client, "/report?q=regatta in 2025&since=2026", 400))
 

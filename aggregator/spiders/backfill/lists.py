@@ -138,11 +138,12 @@ class ListReader:
 
     def _select_stories(self, links: Sequence[Link], source: Source) -> list[Link]:
         scope = self.poller.scope_for(source, is_successor=source == self.poller.previous.successor)
-        galleries = [link for link in links if is_gallery_like(link.url)]
-        self._count_galleries(self._keep_own(galleries, source, scope), source)
+        # A spider's own `is_story` need not cope with a sitemap's galleries, which no crawl passes to it.
+        galleries = [link for link in links if is_gallery_like(link.url) and Site.is_story(self._spider, link.url)]
+        self._count_galleries(self._keep_in_scope(galleries, source, scope), source)
         if source.kind == "sitemap":
             links = [link for link in links if not is_listing_like(link.url)]
-        own_links = self._keep_own(links, source, scope)
+        own_links = [link for link in self._keep_in_scope(links, source, scope) if self._spider.accepts(link)]
         self._counts.rejected += len(links) - len(own_links)
         if source.kind == "sitemap":
             self._report.in_scope += len(own_links)
@@ -155,9 +156,9 @@ class ListReader:
                 stories.append(with_source(link, source.id))
         return stories
 
-    def _keep_own(self, links: Sequence[Link], source: Source, scope: Scope | None) -> list[Link]:
+    def _keep_in_scope(self, links: Sequence[Link], source: Source, scope: Scope | None) -> list[Link]:
         in_scope = (link for link in links if scope is None or link.url in scope)
-        return [link for link in in_scope if self._spider.accepts(link) and is_in_section(link.url, source.section)]
+        return [link for link in in_scope if is_in_section(link.url, source.section)]
 
     def _count_galleries(self, links: Sequence[Link], source: Source) -> None:
         """Count each gallery of the period that a sitemap lists, unless it was fetched because a feed lists it."""

@@ -16,3 +16,7 @@ def test_the_name_of_a_feeds_script_is_no_section():
 def test_other_editions_are_left_out():
     urls = [f"https://www.eonline.com{edition}/news/1000001/odessa-quill-buys-a-boat" for edition in ("", "/ca", "/de")]
     assert list(filter(ENews().is_in_scope, urls)) == urls[:1]
+    assert list(filter(ENews(backfill_since="2026").is_story, urls)) == urls[:1]
+    assert list(filter(ENews().is_story, urls)) == urls
+    canadian = type("Canadian", (ENews,), {"feeds": ("https://www.eonline.com/ca/feed.xml",)})
+    assert canadian(backfill_since="2026").is_story(urls[1])

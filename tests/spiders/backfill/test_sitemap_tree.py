@@ -79,6 +79,15 @@ def test_a_skipped_gallery_of_the_period_is_counted_once(site, project, backfill
     assert backfill()["galleries"] == 1
 
 
+def test_a_spiders_own_filter_is_not_asked_about_a_sitemaps_galleries(site, project, backfill, stored):
+    posts = site.add_posts([5, 10])
+    project.add_site("quay", sitemaps=(site.put_sitemap("/map.xml", posts + site.add_posts([20], folder="photos")),))
+    (spec,) = project.folder.rglob("quay.py")
+    spec.write_text(spec.read_text() + '\n    def is_story(self, url):\n        return 1 / ("photos" not in url)\n')
+    backfill()
+    assert stored() == posts
+
+
 def test_old_posts_that_were_saved_again_are_soon_given_up_if_the_feed_has_reached_the_day(
     site, project, backfill, stored
 ):
