@@ -34,6 +34,7 @@ def test_a_crawl_that_needs_no_action_has_no_problem(counts):
 @pytest.mark.parametrize(
     ("counts", "expected"),
     [
+        (CrawlCounts(is_plain_spider=True, failed_requests=Counter({"redirect loop": 9})), "9 redirect loop"),
         (CrawlCounts(), "no feed, sitemap or listing was found"),
         (CrawlCounts(sources=1, failed=Counter({"http 500": 2})), "no page could be read (2 http 500)"),
         (replace(FETCHED, quarantined=3, failed_pipelines=Counter(Moody=3)), "quarantine list"),

@@ -2,6 +2,7 @@
 
 import pytest
 
+from aggregator.claims.stage import label_claim
 from aggregator.query.nodes import Everything
 from aggregator.ranking.past.filler import is_round_up
 from aggregator.ranking.past.headlines import find_main_headlines
@@ -34,11 +35,15 @@ SUED = f"{HIM} sued for fraud by his former manager"
         (CHARGE, f"{HER} fraud charges dropped by prosecutors", False),
         (CHARGE, f"{HIM} wins bid to delay fraud trial", False),
         (f"{HIM} reportedly still hospitalized", f"{HIM} rep debunks health rumors", False),
+        (f"{HIM} reportedly diagnosed with cancer", f"{HIM} denies cancer diagnosis", True),
+        (SUED, f"{HIM} wins New York fraud lawsuit", True),
+        (SUED, f"{HIM} wins motion to dismiss fraud lawsuit", True),
         (CHARGE, f"{HIM} cancels a concert", False),
     ],
 )
 def test_the_outcome_of_the_same_matter_is_found_in_another_event(index, first, later, is_shown):
-    store(index, [*make_event("2025-03-01", first), *make_event("2025-09-01", later)])
+    stories = [*make_event("2025-03-01", first), *make_event("2025-09-01", later)]
+    store(index, list(map(label_claim, stories)))
     found = find_later_headlines(index, index.get([story_id(first)]))
     assert [story.title for story in found.values()] == [later] * is_shown
 

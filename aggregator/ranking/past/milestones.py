@@ -80,9 +80,9 @@ def _repeats(story: Story, other: Story) -> bool:
     """One piece of news is often split into two events."""
     if abs(story.time - other.time) >= SAME_NEWS:
         return False
-    if MAJOR_HAPPENINGS.intersection(story.happenings).difference(other.happenings):
-        return False
-    min_shared_words = 2 if "arrest" in other.happenings else 1  # the release may name the same town
+    adds_major_topic = MAJOR_HAPPENINGS.intersection(story.happenings).difference(other.happenings)
+    may_be_release = "arrest" in other.happenings and "arrest" not in story.happenings
+    min_shared_words = 2 if adds_major_topic or may_be_release else 1  # one word may be only the town
     if len(topic_words(story) & topic_words(other)) < min_shared_words:
         return False
     earlier, later = in_order([story, other])

@@ -141,8 +141,9 @@ def _denies_in_headline(later: Story, shown: Story) -> bool:
         return False
     if later.event_id == shown.event_id:
         return denies(later, shown) or reverses(later, shown)
-    if "health" in shown.happenings:  # an illness attracts rumours, and to deny one of them is not to deny the illness
-        return False
+    shared = topic_words(later) & topic_words(shown)
+    if "health" in shown.happenings and shared <= stems("health illness rumor rumour"):
+        return False  # an illness attracts rumours, and to deny one of them is not to deny the illness
     return denies(later, shown) and reverses(later, shown) and _is_same_case(later, shown)
 
 

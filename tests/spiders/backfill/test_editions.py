@@ -176,3 +176,11 @@ def test_a_retraction_at_a_further_url_is_not_ignored(config):
     process_pages(config, with_sentence(copy_page(page, 100), notice))
     for (story,) in stored_and_replayed(config):
         assert story.is_withdrawn
+
+
+def test_another_editions_note_of_an_update_changes_no_url(config):
+    page = make_dated_page(0, FETCHED - HOUR)
+    notice = "Update: This story has been updated with Canadian air times."
+    process_pages(config, page)
+    process_pages(config, with_sentence(copy_page(page, 100), notice))
+    assert [story.url for story in list_stored_stories(config)] == [page.url]
