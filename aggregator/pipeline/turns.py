@@ -27,7 +27,7 @@ class Turns:
     """Begins and ends the turns of a run. A site has one at a time. The methods block, so call them in a thread.
 
     pages: for each site that has a turn, what takes its pages to their outcome.
-    slots: a backfill holds one of these while it works.
+    slots: a backfill holds one of these from its start to its end.
     thread: the one for `end`. The allocator keeps the memory of grouping for each thread that has done it.
     """
 

@@ -17,7 +17,7 @@ from aggregator.spiders.backfill.lists import ListReader
 from aggregator.spiders.backfill.paged_lists import PagedList
 from aggregator.spiders.backfill.pages import BackfillPages
 from aggregator.spiders.backfill.sitemap_tree import SitemapTree
-from aggregator.spiders.backfill.slot import SiteSlot
+from aggregator.spiders.backfill.slot import hold_slot
 from aggregator.spiders.backfill.turn_taker import BackfillStopped
 from aggregator.spiders.discovery import candidates, wordpress
 from aggregator.spiders.discovery.links import Link
@@ -42,8 +42,7 @@ class Backfill:
         self._requests: asyncio.Queue[PageRecord | None] = asyncio.Queue()
         recorder = LinkRecorder(spider, run, self.report.began, dry_run=True)
         self._poller = SourcePoller(spider, run, recorder, self.report.began, unconditional=True)
-        self._slot = SiteSlot(run, self.pages.turns, self.report)
-        self._lists = ListReader(spider, self._poller, self.pages.turns, self.report, self._slot)
+        self._lists = ListReader(spider, self._poller, self.pages.turns, self.report)
         self._sitemaps = SitemapTree(self._lists, self.pages, self.report)
         spider.crawler.signals.connect(self._note_stored, signals.item_scraped)
 
@@ -71,7 +70,7 @@ class Backfill:
         await self._requests.join()
 
     async def _work(self) -> None:
-        async with self._slot:
+        async with hold_slot(self._run.turns.slots, self.report):
             self.report.began = datetime.now(UTC)
             try:
                 if await self._run.start_workers():

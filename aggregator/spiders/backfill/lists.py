@@ -15,7 +15,6 @@ from aggregator.fetch.reasons import may_pass
 from aggregator.operations.backfill_report import BackfillReport
 from aggregator.pipeline.run import Run
 from aggregator.spiders.backfill.periods import estimate_story_date, is_plainly_older
-from aggregator.spiders.backfill.slot import SiteSlot
 from aggregator.spiders.backfill.turn_taker import BackfillStopped, TurnTaker
 from aggregator.spiders.discovery import feeds, sitemaps, wordpress
 from aggregator.spiders.discovery.activity import is_in_section
@@ -60,15 +59,12 @@ class ListPage:
 class ListReader:
     """Reads the lists of one site. Its coroutines raise ListFailed, and what `TurnTaker.ensure_turn` raises."""
 
-    def __init__(
-        self, spider: Site, poller: SourcePoller, turns: TurnTaker, report: BackfillReport, slot: SiteSlot
-    ) -> None:
+    def __init__(self, spider: Site, poller: SourcePoller, turns: TurnTaker, report: BackfillReport) -> None:
         self.poller = poller
         self.has_other_outlets = False  # a feed collects the stories of other outlets
         self._spider = spider
         self._counts = Run.of(spider.crawler).counts_for(spider.name)
         self._turns = turns
-        self._slot = slot
         self._report = report
         self._failures_in_a_row = 0
         self._feed_urls: list[str] = []  # of the stories on the first pages of the spec's feeds
@@ -171,7 +167,6 @@ class ListReader:
     async def _download(self, url: str, max_bytes: int | None = None, accept: str = "") -> Response:
         if self._counts.sources >= MAX_LISTS:
             raise BackfillStopped(f"the limit of {MAX_LISTS:,} lists for a site was reached; choose a later day")
-        await self._slot.share()
         while True:
             await self._turns.ensure_turn()
             poll = SourcePoll(is_trial=True)

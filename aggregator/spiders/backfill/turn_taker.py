@@ -40,12 +40,10 @@ class TurnTaker:
     """Gets the turns of one site. Call `ensure_turn` before each request, while no other is on its way.
 
     on_end: is called in a thread at the end of each turn. room: how many more pages the turn may request.
-    ended: the number of turns that have ended.
     """
 
     def __init__(self, spider: Site, run: Run, on_end: Callable[[], object]) -> None:
         self.room = 0
-        self.ended = 0
         self._spider = spider
         self._run = run
         self._on_end = on_end
@@ -90,7 +88,6 @@ class TurnTaker:
             await self._keep_delay()
             turns = self._run.turns
             await asyncio.wrap_future(turns.thread.submit(turns.end, self._spider.name))
-            self.ended += 1
 
     async def wait_out_outage(self, earlier_pauses: int) -> bool:
         """Leave a failing site alone for a while, and return whether it is worth another attempt.

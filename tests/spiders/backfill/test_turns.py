@@ -232,13 +232,13 @@ def test_history_stays_history_through_an_export(project, backfill, posts):
 
 
 @pytest.mark.slow
-def test_a_waiting_site_begins_before_the_other_is_done(site, project, stored):
+def test_a_waiting_site_begins_when_the_other_is_done(site, project, stored):
     for name in ("quay", "pier"):
         posts = site.add_posts([10, 20, 30, 40], folder=name)
         project.add_site(name, sitemaps=tuple(site.put_sitemap(f"{post.path}map.xml", [post]) for post in posts))
     add_to_spider(project, ONE_SLOT)
     project.crawl("--since", "100 days ago", MAX_STORIES_PER_CRAWL="1")
-    assert {post.path.split("/")[1] for post in site.list_requested()[:4]} == {"quay", "pier"}
+    assert len({post.path.split("/")[1] for post in site.list_requested()[:4]}) == 1
     assert stored() == site.posts
 
 
