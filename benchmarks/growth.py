@@ -33,9 +33,9 @@ from aggregator.index import open_index
 from aggregator.model import Profile, Story
 from benchmarks.corpus import mark_as_threaded
 from benchmarks.results import Results
+from benchmarks.stopwatch import Stopwatch
 from tests.elasticsearch_server.session import server
 from tests.support.backends import temporary_server_index
-from tests.support.effort import measure_unit_s
 
 SIZES = (2_000, 200_000)
 FILL_BATCH_SIZE = 1_000
@@ -162,30 +162,25 @@ class Writer:
 
     def time_batch_ms(self) -> float:
         """Write the next batch and return the CPU time per story."""
-        self._measure_unit()
+        self._watch.sample_unit()
         batch, started_s = self._batches.pop(), time.thread_time()
         self._write(batch)
         return 1000 * (time.thread_time() - started_s) / BATCH_SIZE
 
     def totals(self) -> tuple[float, int]:
         """Return the CPU time of the whole process per story in ms, and the memory for deduplication in MB."""
-        return 1000 * (time.process_time() - self._started_s) / TIMED_BATCHES / BATCH_SIZE, self.dedupe_mb
+        self._watch.stop()
+        return 1000 * self._watch.cpu_s / TIMED_BATCHES / BATCH_SIZE, self.dedupe_mb
 
     def median_unit_ms(self) -> float:
         """Return the median of the units that were measured between the batches."""
-        return 1000 * median(self._units_s)
-
-    def _measure_unit(self) -> None:
-        """A machine's speed can halve within seconds, so the unit is measured where and when the work is done."""
-        started_s = time.thread_time()
-        self._units_s.append(measure_unit_s(time.thread_time))  # without the threads that index in the background
-        self._started_s += time.thread_time() - started_s  # it is no cost of the stories
+        return 1000 * self._watch.unit_s
 
     def _begin(self, stream: Iterator[Story]) -> None:
         self._batches = [[*islice(stream, BATCH_SIZE)] for _ in range(TIMED_BATCHES)][::-1]
         self._index.refresh()
-        self._units_s: list[float] = []
-        self._started_s: float = time.process_time()
+        self._watch: Stopwatch = Stopwatch()
+        self._watch.start()
 
     def _write(self, batch: Sequence[Story]) -> None:
         self._index.put(batch)

@@ -14,23 +14,33 @@ class Stopwatch:
 
     def __init__(self) -> None:
         self.cpu_s = 0.0  # of this process
+        self.sampling_s = 0.0  # the CPU time that `sample_unit` has taken since the start
         self._started_s = 0.0
         self._units_s: list[float] = []
 
     def __enter__(self) -> Self:
-        self.sample_unit()
-        self._started_s = time.process_time()
+        self.start()
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.cpu_s = time.process_time() - self._started_s
+        self.stop()
+
+    def start(self) -> None:
+        """Begin to time work that doesn't fit into one block."""
+        self.sample_unit()
+        self.sampling_s = 0.0
+        self._started_s = time.process_time()
+
+    def stop(self) -> None:
+        """Set `cpu_s` to the time since the start."""
+        self.cpu_s = time.process_time() - self._started_s - self.sampling_s
         self.sample_unit()
 
     def sample_unit(self) -> None:
         """Measure the unit now. Long work calls this between its steps, which adds nothing to its own time."""
         started_s = time.thread_time()  # without the threads that index in the background
         self._units_s += (measure_unit_s(time.thread_time) for _ in range(UNIT_SAMPLES))
-        self._started_s += time.thread_time() - started_s
+        self.sampling_s += time.thread_time() - started_s
 
     @property
     def unit_s(self) -> float:
