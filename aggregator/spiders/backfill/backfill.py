@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable
+from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 from urllib.parse import urljoin
 
@@ -17,7 +18,6 @@ from aggregator.spiders.backfill.lists import ListReader
 from aggregator.spiders.backfill.paged_lists import PagedList
 from aggregator.spiders.backfill.pages import BackfillPages
 from aggregator.spiders.backfill.sitemap_tree import SitemapTree
-from aggregator.spiders.backfill.slot import hold_slot
 from aggregator.spiders.backfill.turn_taker import BackfillStopped
 from aggregator.spiders.discovery import candidates, wordpress
 from aggregator.spiders.discovery.links import Link
@@ -70,7 +70,7 @@ class Backfill:
         await self._requests.join()
 
     async def _work(self) -> None:
-        async with hold_slot(self._run.turns.slots, self.report):
+        async with self._hold_slot():
             self.report.began = datetime.now(UTC)
             try:
                 if await self._run.start_workers():
@@ -88,6 +88,19 @@ class Backfill:
             finally:
                 self.pages.count_untried()
             await self.pages.turns.end_turn()
+
+    @asynccontextmanager
+    async def _hold_slot(self) -> AsyncIterator[None]:
+        """Wait for a place among the sites that are worked on at once. The report shows whether it waits or runs."""
+        report = self.report
+        report.is_waiting = True
+        try:
+            async with self._run.turns.slots:
+                report.is_waiting = False
+                report.is_running = True
+                yield
+        finally:
+            report.is_waiting = report.is_running = False
 
     async def _read_sources(self) -> None:
         """Read the feeds first, because their dates and headlines are the best, and the listings last."""
