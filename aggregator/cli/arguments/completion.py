@@ -8,7 +8,6 @@ from pathlib import Path
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
-from aggregator.search.suggest import Suggester
 
 _SPIDER_NAME = re.compile(r'^    name = "([^"\n]+)"', re.MULTILINE)
 
@@ -23,6 +22,8 @@ def complete_site(incomplete: str) -> list[str]:
 
 def complete_celebrity(incomplete: str) -> list[tuple[str, str]]:
     """(id, name) of the celebrities with an alias that starts with this text."""
+    from aggregator.search.suggest import Suggester  # most commands load this module, but complete nothing
+
     try:
         suggester = Suggester(PersonLookup(Config.load()).gazetteer)
     except AggregatorError:
