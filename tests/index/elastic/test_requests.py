@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import closing
+from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -10,6 +11,7 @@ from elastic_transport import Transport
 from aggregator.config import Config
 from aggregator.index import Search, open_index
 from aggregator.pipeline.run import Run
+from aggregator.query.nodes import Between, Exact, Not, all_of
 from aggregator.schedule.timing.plan import Plan
 from aggregator.store.entries import update_entry
 from tests.support.backends import put_and_group, temporary_server_index
@@ -112,3 +114,23 @@ def test_headlines_come_without_text_unless_their_labels_need_it(index, address)
     assert [(hit.story.happenings, hit.story.body) for hit in index.search(search).hits] == [(("split",), ""), ((), "")]
     downgrade(address)
     assert index.search(search).hits == index.search(Search(sort="newest")).hits
+
+
+def test_the_server_numbers_all_events_only_for_the_whole_of_a_long_period(index, monkeypatch):
+    story = make_story("a", published=day(1))
+    put_and_group(index, [story])
+    bodies, perform = [], Transport.perform_request
+
+    def record(self, method, target, **options):
+        bodies.append(str(options.get("body")))
+        return perform(self, method, target, **options)
+
+    monkeypatch.setattr(Transport, "perform_request", record)
+    year = Between(day(2) - timedelta(days=365), day(2))
+    for query, numbers_all in (
+        (all_of(year, Not(Exact("is", "removed"))), True),
+        (all_of(year, Exact("site", story.site)), False),
+        (Between(day(1), day(2)), False),
+    ):
+        assert [(row.stories, row.first) for row in index.top_values(query, "cluster", 10)] == [(1, day(1))]
+        assert ("execution_hint" not in bodies[-1]) == numbers_all
