@@ -2,14 +2,16 @@
 
 The file has the layout of CC-NEWS: a request and a response for each page, every record compressed on its own. Its
 pages are the real ones of the extraction benchmark, at invented URLs on 5,000 hosts. It is matched against all
-shipped sites.
+shipped sites. Each reading is followed by one that only decompresses the file, because the machine's speed drifts.
 """
 
 import argparse
 import gzip
+import sys
 import time
 from itertools import count, cycle
 from pathlib import Path
+from statistics import median
 from tempfile import TemporaryDirectory
 
 from aggregator.archive.foreign import ForeignReader
@@ -21,6 +23,8 @@ from benchmarks.results import Results
 
 HOSTS = 5000
 MAX_PAGES = 200
+PAIRS = 7
+CHUNK_BYTES = 2**16
 
 
 def write_archive(path: Path, bodies: list[bytes], size_bytes: int) -> None:
@@ -39,6 +43,25 @@ def write_archive(path: Path, bodies: list[bytes], size_bytes: int) -> None:
                 return
 
 
+def measure_reading_s(reader: ForeignReader, path: Path) -> float:
+    """Return the CPU time that the reader needs to skip all pages of the file."""
+    start_s = time.process_time()
+    with path.open("rb") as file:
+        imported = list(reader.read(file))
+    if imported:
+        sys.exit(f"{len(imported)} pages of invented hosts were imported, although no site should match them.")
+    return time.process_time() - start_s
+
+
+def measure_gzip_s(path: Path) -> float:
+    """Return the CPU time that it takes only to decompress the file."""
+    start_s = time.process_time()
+    with gzip.open(path) as file:
+        while file.read(CHUNK_BYTES):
+            pass
+    return time.process_time() - start_s
+
+
 def main() -> None:
     """Print the speed in megabytes of uncompressed WARC for each second of CPU time."""
     parser = argparse.ArgumentParser(description=__doc__)
@@ -50,13 +73,16 @@ def main() -> None:
     with TemporaryDirectory() as folder:
         path = Path(folder, "news.warc.gz")
         write_archive(path, bodies, size_bytes)
-        reader = ForeignReader(finder.find, size_bytes, Path(folder))
-        start_s = time.process_time()
-        with path.open("rb") as file:
-            imported_count = sum(1 for _ in reader.read(file))
-        speed = reader.counts.size_bytes / 1e6 / (time.process_time() - start_s)
-    print(f"{reader.counts.skipped.total()} pages skipped, {imported_count} imported: {speed:.0f} MB/s")
-    Results({"skipped_mb_per_s": speed}).check_floors("archives")
+        speeds, ratios = [], []
+        for _ in range(PAIRS):
+            reader = ForeignReader(finder.find, size_bytes, Path(folder))
+            reading_s = measure_reading_s(reader, path)
+            speeds.append(reader.counts.size_bytes / 1e6 / reading_s)
+            ratios.append(reading_s / measure_gzip_s(path))
+    print(f"{reader.counts.skipped.total()} pages skipped; the median and range of {PAIRS} pairs:")
+    print(f"{median(speeds):.0f} MB/s ({min(speeds):.0f} to {max(speeds):.0f})")
+    print(f"{median(ratios):.2f} times the CPU time of gzip alone ({min(ratios):.2f} to {max(ratios):.2f})")
+    Results({"skipped_mb_per_s": median(speeds)}).check_floors("archives")
 
 
 if __name__ == "__main__":
