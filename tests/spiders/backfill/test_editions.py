@@ -178,6 +178,25 @@ def test_a_retraction_at_a_further_url_is_not_ignored(config):
         assert story.is_withdrawn
 
 
+def test_a_correction_at_a_further_url_is_not_ignored(config):
+    page = make_dated_page(0, FETCHED - HOUR)
+    notice = "Correction: An earlier version of this story wrongly said that she was arrested."
+    process_pages(config, page)
+    process_pages(config, with_sentence(copy_page(page, 100), notice))
+    for (story,) in stored_and_replayed(config):
+        assert [notice.kind for notice in story.notices] == ["correction"]
+
+
+def test_a_corrected_copy_does_not_undo_a_retraction(config):
+    page = make_dated_page(0, FETCHED - HOUR)
+    notice = "Correction: An earlier version of this story wrongly said that she was arrested."
+    process_pages(config, with_sentence(page, "Editor's note: This article has been retracted."))
+    assert [story.is_withdrawn for story in list_stored_stories(config)] == [True]
+    process_pages(config, with_sentence(copy_page(page, 100), notice))
+    for (story,) in stored_and_replayed(config):
+        assert story.is_withdrawn
+
+
 def test_another_editions_note_of_an_update_changes_no_url(config):
     page = make_dated_page(0, FETCHED - HOUR)
     notice = "Update: This story has been updated with Canadian air times."
