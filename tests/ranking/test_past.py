@@ -34,6 +34,9 @@ SUED = f"{HIM} sued for fraud by his former manager"
         (SUED, f"{HIM} settles lawsuit over a garden fence", False),
         (CHARGE, f"{HER} fraud charges dropped by prosecutors", False),
         (CHARGE, f"{HIM} wins bid to delay fraud trial", False),
+        (CHARGE, f"{HIM} wins request to postpone fraud trial", False),
+        (CHARGE, f"{HIM} wins new fraud trial", False),
+        (CHARGE, f"{HIM} wins bid to dismiss juror in fraud trial", False),
         (f"{HIM} reportedly still hospitalized", f"{HIM} rep debunks health rumors", False),
         (f"{HIM} reportedly diagnosed with cancer", f"{HIM} denies cancer diagnosis", True),
         (SUED, f"{HIM} wins New York fraud lawsuit", True),
@@ -86,7 +89,10 @@ def test_a_round_up_has_the_news_of_several_people(title, expected):
     [
         (f"{HIM} arrested in Miami", f"{HIM} released without charge in Miami", False),
         (f"{HIM} marries {HER} in Miami", f"{HIM} arrested for assault in Miami", False),
+        (f"{HIM} arrested in Las Vegas", f"{HIM} released without charge in Las Vegas", False),
+        (f"{HIM} marries {HER} in Las Vegas", f"{HIM} arrested for assault in Las Vegas", False),
         (f"{HIM} arrested in Miami", f"{HIM} arrested at a party in Miami", True),
+        (f"Jury sides with {HIM} in boat crash trial", f"{HIM} wins boat crash lawsuit", True),
     ],
 )
 def test_a_timeline_leaves_out_only_the_same_news_of_the_next_day(index, first, second, is_repeat):

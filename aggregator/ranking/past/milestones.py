@@ -81,8 +81,11 @@ def _repeats(story: Story, other: Story) -> bool:
     if abs(story.time - other.time) >= SAME_NEWS:
         return False
     adds_major_topic = MAJOR_HAPPENINGS.intersection(story.happenings).difference(other.happenings)
-    may_be_release = "arrest" in other.happenings and "arrest" not in story.happenings
-    min_shared_words = 2 if adds_major_topic or may_be_release else 1  # one word may be only the town
+    if adds_major_topic and is_major_news(story):
+        return False
+    if "arrest" in other.happenings and "arrest" not in story.happenings:  # it may be the release, in the same town
+        return False
+    min_shared_words = 2 if adds_major_topic else 1  # one word may be only the town
     if len(topic_words(story) & topic_words(other)) < min_shared_words:
         return False
     earlier, later = in_order([story, other])
