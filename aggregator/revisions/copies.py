@@ -18,6 +18,17 @@ def is_copy(fetch: Fetch) -> bool:
     return fetch.source == _SOURCE
 
 
+def corrects(story: Story, original: Story) -> bool:
+    """Return whether a story has a correction or a retraction that the original has never had.
+
+    Such a story must not be stored as a copy, because the text of a copy is ignored.
+    """
+    known = set(original.notices)
+    for fetch in original.fetches:
+        known.update(fetch.notices)
+    return any(notice.kind != "update" and notice not in known for notice in story.notices)
+
+
 def last_own_time(story: Story) -> datetime:
     """Return when the page that gave the story its text was last fetched."""
     if not any(is_copy(fetch) for fetch in story.fetches if fetch.at == story.fetched):

@@ -169,20 +169,22 @@ def test_history_moves_although_its_copy_was_fetched_after_it_went_missing(confi
     assert_urls(config, [copy_page(page, 4).url])
 
 
-def test_a_retraction_at_a_further_url_is_not_ignored(config):
+@pytest.mark.parametrize("hours", [2, 100])
+def test_a_retraction_at_a_further_url_is_not_ignored(config, hours):
     page = make_dated_page(0, FETCHED - HOUR)
     notice = "Retraction: This article has been retracted because its claims were false."
     process_pages(config, page)
-    process_pages(config, with_sentence(copy_page(page, 100), notice))
+    process_pages(config, with_sentence(copy_page(page, hours), notice))
     for (story,) in stored_and_replayed(config):
         assert story.is_withdrawn
 
 
-def test_a_correction_at_a_further_url_is_not_ignored(config):
+@pytest.mark.parametrize("hours", [2, 100])
+def test_a_correction_at_a_further_url_is_not_ignored(config, hours):
     page = make_dated_page(0, FETCHED - HOUR)
     notice = "Correction: An earlier version of this story wrongly said that she was arrested."
     process_pages(config, page)
-    process_pages(config, with_sentence(copy_page(page, 100), notice))
+    process_pages(config, with_sentence(copy_page(page, hours), notice))
     for (story,) in stored_and_replayed(config):
         assert [notice.kind for notice in story.notices] == ["correction"]
 
@@ -195,6 +197,18 @@ def test_a_corrected_copy_does_not_undo_a_retraction(config):
     process_pages(config, with_sentence(copy_page(page, 100), notice))
     for (story,) in stored_and_replayed(config):
         assert story.is_withdrawn
+
+
+@pytest.mark.parametrize("hours", [4, 100])
+def test_a_copy_with_an_earlier_correction_does_not_replace_the_latest(config, hours):
+    page = make_dated_page(0, FETCHED - HOUR)
+    earlier = "Correction: An earlier version of this story wrongly said that she was arrested."
+    latest = "Correction: An earlier version of this story wrongly said that she was arrested and charged."
+    process_pages(config, with_sentence(page, earlier))
+    process_pages(config, with_sentence(replace(page, fetched=page.fetched + 2 * HOUR), latest))
+    process_pages(config, with_sentence(copy_page(page, hours), earlier))
+    for (story,) in stored_and_replayed(config):
+        assert [notice.text for notice in story.notices] == [latest]
 
 
 def test_another_editions_note_of_an_update_changes_no_url(config):
