@@ -38,6 +38,7 @@ def make_labelled(title: str, body: str = FILLER, id: str = "a") -> Story:
         ("Ida Umber Is Engaged", "Ida Umber said that she is engaged to Vane 's son 'cause he is so kind.", None),
         ("Ida Umber Says She Is “Happier Than Ever Before”", FILLER, None),
         ("Ida Umber Sues Otto Vane", FILLER, "Allegation"),
+        ("Otto Vane does not face sexual assault charges", FILLER, None),
         ("Otto Vane will not face sexual assault charges", FILLER, None),
         ("Otto Vane Accused of Murder, Won't Face Death Penalty", FILLER, "Allegation"),
         ("Otto Vane Accused of Murder, Could Not Be Charged in France", FILLER, "Allegation"),

@@ -41,6 +41,8 @@ SUED = f"{HIM} sued for fraud by his former manager"
         (f"{HIM} reportedly diagnosed with cancer", f"{HIM} denies cancer diagnosis", True),
         (SUED, f"{HIM} wins New York fraud lawsuit", True),
         (SUED, f"{HIM} wins motion to dismiss fraud lawsuit", True),
+        (CHARGE, f"{HIM} wins motion to dismiss fraud charge", True),
+        (CHARGE, f"{HIM} wins New Jersey fraud trial", True),
         (CHARGE, f"{HIM} cancels a concert", False),
     ],
 )
