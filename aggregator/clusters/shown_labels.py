@@ -17,7 +17,7 @@ MIN_LOWER_CASE_WORDS = 3  # of a quotation; the title of a film or a song has fe
 
 _ACCUSATIONS = read_sections(Path(__file__).with_name("data") / "allegations.txt")
 _ACCUSATION = re.compile(rf"\b(?:{'|'.join(_ACCUSATIONS['accusations'] + _ACCUSATIONS['crimes'])})\b", re.IGNORECASE)
-_NO_CHARGE = re.compile(r"\b(?<!could )(?:not|won['’]t) (?:face (?:\S+ ){0,4}charges?|be charged)\b", re.IGNORECASE)
+_NO_CHARGE = re.compile(r"\b(?:(?:will|does) not|won['’]t) (?:face (?:\S+ ){0,4}charges?|be charged)\b", re.IGNORECASE)
 _QUOTATION = re.compile(r"""["“][^"“”]+["”]|(?<!\w)['‘](?!s\b|\d)\S.*?['’](?!\w)""")
 _LOWER_CASE_WORD = re.compile(r"""(?:^.|\s)[a-z]""")
 

@@ -42,6 +42,7 @@ def make_labelled(title: str, body: str = FILLER, id: str = "a") -> Story:
         ("Otto Vane will not face sexual assault charges", FILLER, None),
         ("Otto Vane Accused of Murder, Won't Face Death Penalty", FILLER, "Allegation"),
         ("Otto Vane Accused of Murder, Could Not Be Charged in France", FILLER, "Allegation"),
+        ("Otto Vane Accused of Murder, May Not Be Charged Until June", FILLER, "Allegation"),
         ("Otto Vane Murdered His Gardener", FILLER, "Allegation"),
         ("Otto Vane Bribed His Son With Sweets", FILLER, None),
         ("Otto Vane Bribed A Judge", FILLER, "Allegation"),

@@ -36,6 +36,8 @@ SUED = f"{HIM} sued for fraud by his former manager"
         (CHARGE, f"{HIM} wins bid to delay fraud trial", False),
         (CHARGE, f"{HIM} wins request to postpone fraud trial", False),
         (CHARGE, f"{HIM} wins new fraud trial", False),
+        (CHARGE, f"{HIM} wins fight to move fraud trial", False),
+        (CHARGE, f"{HIM} wins bid to dismiss judge in fraud case", False),
         (CHARGE, f"{HIM} wins bid to dismiss juror in fraud trial", False),
         (f"{HIM} reportedly still hospitalized", f"{HIM} rep debunks health rumors", False),
         (f"{HIM} reportedly diagnosed with cancer", f"{HIM} denies cancer diagnosis", True),
