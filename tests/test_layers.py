@@ -179,3 +179,10 @@ def test_every_dependency_is_explained() -> None:
     names = {re.split(r"[<>=; ]", dependency)[0] for dependency in project["dependencies"]}
     page = (ROOT / "docs" / "why.md").read_text().casefold()
     assert not {name for name in names if name.casefold() not in page}
+
+
+def test_every_dependency_has_an_upper_limit_unless_it_is_data() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
+    groups = [project["dependencies"], *project["optional-dependencies"].values()]
+    requirements = [dependency.partition(";")[0] for group in groups for dependency in group]
+    assert [text for text in requirements if "<" not in text and not text.startswith("tzdata")] == []
