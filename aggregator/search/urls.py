@@ -5,6 +5,7 @@ import re
 from aggregator.index import Index, Search
 from aggregator.query.nodes import Exact, any_of, match_ids
 from aggregator.query.parser import ParsedQuery
+from aggregator.query.site_addresses import shorten_site_addresses
 from aggregator.search.sites import find_sites
 from aggregator.text.urls import BadUrl, canonical, story_id
 
@@ -35,7 +36,8 @@ def parse_url_query(text: str, index: Index) -> ParsedQuery | None:
 
 
 def _find_urls(text: str) -> list[str]:
-    """The URLs in a text, without the scheme."""
+    """The URLs in a text, without the scheme. The value of `site:` is none."""
+    text = shorten_site_addresses(text)
     pasted_urls = [url.rstrip(_PUNCTUATION).partition("://")[2] for url in _FULL_URL.findall(text)]
     bare = text.strip(_PUNCTUATION)
     return pasted_urls or ([bare] if _URL_WITHOUT_SCHEME.fullmatch(bare) else [])

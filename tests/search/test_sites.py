@@ -5,7 +5,10 @@ from dataclasses import replace
 import pytest
 
 from aggregator.index import Index, Search
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import Exact
 from aggregator.query.parser import parse
+from aggregator.query.site_addresses import PATH_NOTE
 from aggregator.search.lookup import build_lookup
 from aggregator.search.sites import (
     add_publishers,
@@ -16,8 +19,10 @@ from aggregator.search.sites import (
     store_site_names,
 )
 from aggregator.text.days import Clock
+from aggregator.watch import WatchQueryParser
 from tests.support.newsroom import make_full_story
-from tests.support.stories import make_story
+from tests.support.searching import GAZETTEER, make_finder
+from tests.support.stories import day, make_story
 
 
 @pytest.fixture
@@ -76,3 +81,28 @@ def test_the_stored_names_are_added_where_a_story_has_no_publisher(index: Index)
     store_site_names(index, {"quay": "The Quay"})
     stories = [make_story("a", "A boat", site="quay", publisher=name) for name in ("Quay Street", None)]
     assert [story.publisher for story in add_stored_publishers(index, stories)] == ["Quay Street", "The Quay"]
+
+
+@pytest.mark.parametrize(
+    ("query", "notes"),
+    [
+        ("site:https://www.hg.example/", ()),
+        ("site: HTTP://hg.example", ()),
+        ('site:"https://hg.example/?from=mail#top"', ()),
+        ("domain:https://hg.example:443/", ()),
+        ("site:hg.example/showbiz", (PATH_NOTE,)),
+        ("site:(https://hg.example/showbiz/)", (PATH_NOTE,)),
+    ],
+)
+def test_searches_and_watches_take_a_pasted_address(index_with_sites: Index, query: str, notes: tuple[str]) -> None:
+    result = make_finder(index_with_sites, day(21))(query)
+    watch = WatchQueryParser.from_gazetteer(lambda: GAZETTEER, Clock.of("UTC"), index_with_sites).parse(query)
+    assert result.parsed == watch.node == Exact("site", "hg")
+    assert result.notes == watch.notes == notes
+
+
+def test_nothing_in_the_path_of_an_address_becomes_a_condition(rng) -> None:
+    lookup = Lookup(sites=lambda name: (name.partition("/")[0],))
+    for _ in range(100):
+        path = "".join(rng.choices("ab1/-_.,?&=#%~*+:@", k=12))
+        assert parse(f"site:https://hg.example/{path}", lookup).node == Exact("site", "hg.example")

@@ -11,6 +11,7 @@ from aggregator.index import Index, Search
 from aggregator.index.base import FacetField
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import Between, Exact, Node, all_of
+from aggregator.query.site_addresses import PATH_NOTE, has_path
 from aggregator.search import lookup as search_lookup
 from aggregator.text.days import Clock
 
@@ -39,6 +40,8 @@ class Selection:
             {"site": self.sites, "author": self.authors, "language": self.languages, "happening": self.happenings},
             index,
         )
+        if any(map(has_path, self.sites)):
+            print_message(f"note: {PATH_NOTE}")
         if self.since or self.until:
             filters.append(parse_date_range(self.since, self.until, clock))
         return all_of(*filters)
