@@ -69,8 +69,7 @@ def parse_request(
 ) -> Plan:
     present = lookup.when("now") if lookup.when and request.looks_back else None
     parsed_at = present[0] if present else now
-    if request.looks_back and not request.is_literal:
-        request = _reduce_to_period(request, lookup, parsed_at)
+    request = _reduce_to_period(request, lookup, parsed_at)
     query = parse_user_query(request.text, index, lookup, is_literal=request.is_literal)
     now, mark, after = _split_cursor(request.search.after, now)
     if not request.is_literal and after is None:
@@ -84,8 +83,17 @@ def parse_request(
     return Plan(request, query, search, is_by_event, now, cache(partial(_is_stored_name, index)), parsed_at)
 
 
+def needs_top_order(request: SearchRequest, lookup: Lookup, now: datetime) -> bool:
+    """Return whether a request searches for words such as "top stories", which the order "top" would answer."""
+    as_asked = _reduce_to_period(request, lookup, now)
+    as_top = _reduce_to_period(request.sorted_by("top"), lookup, now)
+    return as_asked.text != as_top.text
+
+
 def _reduce_to_period(request: SearchRequest, lookup: Lookup, now: datetime) -> SearchRequest:
     """Leave out words such as "top stories" if the ranking answers them, wherever the period is named."""
+    if not request.looks_back or request.is_literal:
+        return request
     timed = split_time(request.text, lookup.when)
     if not asks_for_top_news(timed.rest if timed else request.text):
         return request

@@ -1,6 +1,7 @@
 """`aggregator search`."""
 
 import re
+import shlex
 import sys
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -35,12 +36,14 @@ from aggregator.index import Hit, Index, Search
 from aggregator.index.base import FacetField
 from aggregator.model import Story
 from aggregator.pipeline import exports
-from aggregator.query.nodes import Everything, Words
+from aggregator.query.nodes import Between, Everything, Words
+from aggregator.query.periods import find_period
 from aggregator.ranking.past.outcomes import find_later_headlines
 from aggregator.search import Searcher, SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
 from aggregator.search.explanations import Reasons, explain_scores
 from aggregator.search.lookup import build_describer
+from aggregator.search.plan import needs_top_order
 from aggregator.search.results import SortOrder
 from aggregator.search.sites import find_outlet_names
 from aggregator.text import jsonlines
@@ -50,6 +53,7 @@ SearchFormat = Literal["table", "json", "jsonl", "csv"]
 FACETS: tuple[FacetField, ...] = ("celebrity", "site", "author", "cites", "language", "kind", "happening")
 MAX_PEOPLE_IN_NOTE = 6
 MAX_LIMIT = 1000  # stories per page; `aggregator export` has no limit
+TOP_ADVICE = "These words were searched for in the stories. For the biggest events of the period, add --sort top."
 _RESULT_COUNT = re.compile(r"[0-9]{1,5}")  # in --page-after; a cursor is much longer
 
 _ATTACHED_OPTION = re.compile(rf"-n\d+|-f(?:{'|'.join(get_args(SearchFormat))})", re.IGNORECASE)  # -n5, -fcsv
@@ -184,7 +188,8 @@ def search_stories(
     )
     is_row_format = output_format in ("jsonl", "csv")
     with open_project_index(config) as index:
-        searcher = Searcher(index, lambda: names.gazetteer, make_query_lookup(names, clock, index), clock.now)
+        lookup = make_query_lookup(names, clock, index)
+        searcher = Searcher(index, lambda: names.gazetteer, lookup, clock.now)
         request = SearchRequest(
             query,
             replace(search, query=selection.to_query(names, clock, index)),
@@ -195,7 +200,10 @@ def search_stories(
             looks_back=is_for_reader,
         ).sorted_by(order)
         result = _find_page(searcher, request, is_table=output_format == "table", is_for_reader=is_for_reader)
-        for note in _query_notes(result, clock, names, index):
+        advice = [TOP_ADVICE] if needs_top_order(request, lookup, clock.now) else []
+        if not is_for_reader:
+            advice += _advise_on_year(searcher, request, result)
+        for note in (*_query_notes(result, clock, names, index), *advice):
             print_message(f"note: {note}")
         shown_hits = result.near.response.hits if result.near else result.response.hits
         listed = [hit.story for hit in shown_hits if output_format == "table"]
@@ -208,7 +216,7 @@ def search_stories(
             reasons = explain_scores(index, result) if explain else {}
             _print_result(result, output_format, clock, names, reasons, outlets, later)
         if not result.response.total:
-            for line in _no_results_messages(result, index, query, selection, config, names):
+            for line in _no_results_messages(result, index, query, selection, config, names, has_advice=bool(advice)):
                 print_message(line)
         if result.near and output_format == "table":
             for line in format_near_matches(result.near, clock, outlets):
@@ -236,6 +244,15 @@ def _spell_out_year(searcher: Searcher, request: SearchRequest) -> SearchRequest
     for note in notes:
         print_message(f"note: {note}")
     return replace(request, text=words)
+
+
+def _advise_on_year(searcher: Searcher, request: SearchRequest, result: SearchResult) -> Iterator[str]:
+    """Yield what to type if a number was searched for as a word, but a table on a terminal would show that year."""
+    if find_period(result.parsed):
+        return
+    words, _ = searcher.spell_out_year(request)
+    if words != request.text:
+        yield f"The number was searched for as a word. For that year, search for: {shlex.quote(words)} --sort top"
 
 
 def _find_after(searcher: Searcher, request: SearchRequest, skipped: int) -> SearchResult:
@@ -337,17 +354,45 @@ def _hit_to_json(hit: Hit, result: SearchResult, reasons: Mapping[str, Reasons])
 
 
 def _no_results_messages(
-    result: SearchResult, index: Index, query: str, selection: Selection, config: Config, names: PersonLookup
+    result: SearchResult,
+    index: Index,
+    query: str,
+    selection: Selection,
+    config: Config,
+    names: PersonLookup,
+    *,
+    has_advice: bool,
 ) -> Iterator[str]:
     if hint := empty_index_hint(index, config):
         yield hint
         return
     yield from selection.describe_search(index, query)
+    if hint := _describe_early_period(index, result, Clock.of(config.timezone)):
+        yield hint
+        has_advice = True
     if not query.strip():
         return
     if any(alias.is_used for alias in result.interpretation.names):
         yield "that person is in the gazetteer, but in no matching story; `aggregator stats` lists who is in the index"
+    elif has_advice:
+        return
     elif similar := names.similar_names(query):
         yield f"celebrities with a similar name: {', '.join(similar)}; search with --celebrity NAME"
     else:
         yield "try fewer words, a prefix such as divor*, or a fuzzy word such as kardashain~"
+
+
+def _describe_early_period(index: Index, result: SearchResult, clock: Clock) -> str:
+    """Return a message if the period of a search ends before the first story, or else an empty string."""
+    period = find_period(result.search.query)
+    if period is None or period.end is None:
+        return ""
+    oldest = index.search(Search(Between(None, clock.now), "oldest", limit=1, deduplicated=False)).hits
+    if not oldest or oldest[0].story.time < period.end:
+        return ""
+    story = oldest[0].story
+    time = story.time if story.published_precision == "day" else story.time.astimezone(clock.zone)
+    return (
+        f"this period is before the first story in the index, which is from {time.date()}; "
+        "`aggregator crawl --since DATE` fetches older stories"
+    )

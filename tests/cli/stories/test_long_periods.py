@@ -50,3 +50,35 @@ def test_the_json_of_a_report_has_it_in_a_field_of_its_own(run):
     (person,) = json.loads(run("report", HIM, "--period", "2025", "--format", "json").stdout)["people"]
     assert person["chronology"]["lines"][-1]["headline"] == DROPPED
     assert len(person["timeline"]) == 365
+
+
+@pytest.mark.parametrize("words", [["top stories of 2025"], ["biggest news", "--since", "2025", "-f", "csv"]])
+def test_a_pipe_is_told_how_to_get_the_top_stories(run, words):
+    result = run("search", *words)
+    assert DIVORCE not in result.stdout
+    assert "add --sort top" in result.stderr
+    assert "fewer words" not in result.stderr
+
+    advised = run("search", *words, "--sort", "top")
+    assert DIVORCE in advised.stdout
+    assert "--sort top" not in advised.stderr
+
+
+def test_a_pipe_is_told_how_to_get_a_year(run):
+    result = run("search", f"{HER} 2025")
+    assert "2025 gala" in result.stdout.splitlines()[0]
+    assert f"'{HER} in 2025' --sort top" in result.stderr
+
+
+@pytest.mark.parametrize("words", [[f"{HER} 1974"], [f"{HER} in 2025"], ["top stories of 2025", "--literal"]])
+def test_a_pipe_gets_no_advice_on_words_that_a_terminal_reads_alike(run, words):
+    assert "--sort top" not in run("search", *words).stderr
+
+
+@pytest.mark.parametrize(
+    ("words", "is_early"), [(["divorce in 2019"], True), (["--until", "2024"], True), (["zeppelin in 2025"], False)]
+)
+def test_a_period_before_the_first_story_is_explained(run, words, is_early):
+    messages = run("search", *words).stderr
+    assert ("before the first story in the index, which is from 2025-01-02" in messages) == is_early
+    assert ("fewer words" in messages) != is_early
