@@ -9,6 +9,7 @@ from aggregator.index.base import ClusterBucket
 from aggregator.query.nodes import Everything, Node, wanted_values
 from aggregator.search.meaning import Interpretation
 from aggregator.search.nearest import NearMatches
+from aggregator.search.untagged import UntaggedHeadlines
 
 SortOrder = Literal["relevance", "newest", "oldest", "top"]
 
@@ -25,6 +26,7 @@ class SearchRequest:
     offers_partial: if few stories match, add those that match parts of the query.
     ranks_periods: by relevance, a search for a period without words begins with its most important events.
     looks_back: by relevance, any search for a long period begins with its biggest events, whatever their age.
+    counts_untagged: on the first page, count the headlines that a filter by person misses for lack of a tag.
     """
 
     text: str
@@ -36,6 +38,7 @@ class SearchRequest:
     offers_partial: bool = True
     ranks_periods: bool = False
     looks_back: bool = False
+    counts_untagged: bool = False
 
     def sorted_by(self, order: SortOrder) -> Self:
         """Return the request in this order. No index knows "top", which is relevance as the search page ranks it."""
@@ -56,6 +59,7 @@ class SearchResult:
     near: the nearest stories, if nothing matched.
     partial_ids: the hits that match only parts of the query. They come last.
     complete: if there are partial matches, the search without them. It has counts, but no hits.
+    untagged: see `SearchRequest.counts_untagged`. Each also has a note.
     """
 
     response: IndexResponse
@@ -68,6 +72,7 @@ class SearchResult:
     near: NearMatches | None = None
     partial_ids: frozenset[str] = frozenset()
     complete: "SearchResult | None" = None
+    untagged: tuple[UntaggedHeadlines, ...] = ()
 
     @property
     def counted(self) -> "SearchResult":

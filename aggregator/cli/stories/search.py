@@ -198,6 +198,7 @@ def search_stories(
             offers_near=not is_row_format,
             offers_partial=not is_row_format and not over,
             looks_back=is_for_reader,
+            counts_untagged=True,
         ).sorted_by(order)
         result = _find_page(searcher, request, is_table=output_format == "table", is_for_reader=is_for_reader)
         advice = [TOP_ADVICE] if needs_top_order(request, lookup, clock.now) else []
@@ -370,7 +371,7 @@ def _no_results_messages(
     if hint := _describe_early_period(index, result, Clock.of(config.timezone)):
         yield hint
         has_advice = True
-    if not query.strip():
+    if not query.strip() or result.untagged:
         return
     if any(alias.is_used for alias in result.interpretation.names):
         yield "that person is in the gazetteer, but in no matching story; `aggregator stats` lists who is in the index"

@@ -1,0 +1,86 @@
+"""Headlines that print a name without a tag are found, or at least counted."""
+
+import pytest
+
+from aggregator.index import Search
+from aggregator.model import Correction
+from aggregator.search.lookup import describe_unknown_names, match_name
+from aggregator.text.days import Clock
+from aggregator.watch import WatchQueryParser
+from aggregator.watch.query_warnings import query_warnings
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.searching import GAZETTEER, ZORA, result_ids
+from tests.support.stories import day, make_story
+
+REMOVAL = Correction("1", "remove-person", "zora-quill")
+STORIES = (
+    make_story("tagged", "ZQ buys a ferry", people=(ZORA,)),
+    make_story("initials", "ZQ sells a ferry"),
+    make_story("single", "QUILLY and Thornbi record a single with TEMPEST"),
+    make_story("prize", "Quilly, Thornbi and TEMPEST share a prize"),
+    make_story("removed", "Quilly opens a shop", corrections=(REMOVAL,)),
+    make_story("weather", "Storm hits a lighthouse"),
+    make_story("repair", "Lighthouse mended after storm"),
+)
+
+
+@pytest.fixture(scope="module", params=BACKENDS)
+def index(request, tmp_path_factory):
+    with open_filled_index([], request, tmp_path_factory) as index:
+        index.load(STORIES)
+        index.refresh()
+        yield index
+
+
+def find_ids(index, query):
+    return {story.id for story in index.scan(query)}
+
+
+def parse_watch(index, text):
+    return WatchQueryParser.from_gazetteer(lambda: GAZETTEER, Clock.of("UTC"), index).parse(text)
+
+
+@pytest.mark.parametrize("word", ["Thornbi", "thornbi's", "TEMPEST"])
+def test_a_word_that_headlines_print_as_a_name_is_not_refused(index, word):
+    query = match_name(word, GAZETTEER, index)
+    assert find_ids(index, query) == {"single", "prize"}
+    assert "searched for as text" in describe_unknown_names(query, lambda: GAZETTEER)[0]
+
+
+def test_a_word_of_the_dictionary_that_a_headline_has_in_lower_case_is_refused(index):
+    assert match_name("Lighthouse", GAZETTEER, index) is None
+
+
+@pytest.mark.parametrize("field", ["celebrity", "about"])
+def test_an_alias_without_a_tagged_headline_is_also_searched_for_as_text(index, find, field):
+    query = match_name("Quilly", GAZETTEER, index, is_about=field == "about")
+    typed = find(f"{field}:Quilly")
+    assert find_ids(index, query) == set(result_ids(typed)) == {"tagged", "single", "prize"}
+    assert describe_unknown_names(query, lambda: GAZETTEER) == typed.notes
+    assert f"{field}:zora-quill" in typed.notes[0]
+
+
+@pytest.mark.parametrize(("name", "ids"), [("zora-quill", {"tagged"}), ("ZQ", {"tagged"}), ("storm", set())])
+def test_an_id_and_an_alias_with_a_tagged_headline_mean_the_person(index, name, ids):
+    assert find_ids(index, match_name(name, GAZETTEER, index)) == ids
+
+
+def test_a_watch_keeps_its_meaning_and_warns_of_what_it_misses(index):
+    query = parse_watch(index, "celebrity:Quilly")
+    assert find_ids(index, query.node) == {"tagged"}
+    (warning,) = query_warnings(index, query, lambda: GAZETTEER, day(21))
+    assert "untagged:zora-quill" in warning
+
+
+@pytest.mark.parametrize(("words", "ids"), [("", {"initials", "single", "prize"}), ("ferry", {"initials"})])
+def test_a_search_by_celebrity_counts_the_untagged_headlines_and_leads_to_them(index, find, words, ids):
+    result = find(words, Search(match_name("Zora Quill", GAZETTEER, index)), counts_untagged=True)
+    (untagged,) = result.untagged
+    assert untagged.count == len(ids)
+    assert untagged.note in result.notes
+    assert set(result_ids(find(f"{words} {untagged.query}"))) == ids
+
+
+@pytest.mark.parametrize("query", ["celebrity:storm", "about:zora-quill before:2001", "ferry -celebrity:zora-quill"])
+def test_ordinary_words_other_periods_and_excluded_people_are_not_counted(find, query):
+    assert find(query, counts_untagged=True).untagged == ()
