@@ -6,6 +6,7 @@ from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
 from aggregator.people.matching.names import build_short_forms, plural
+from aggregator.people.matching.punctuation import is_lookalike
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.rejections import is_capitalised, names_institution, word_after_hyphen
 from aggregator.people.resolving.state import PART_OF_LONGER_NAME, STRANGERS_NAME, StoryState
@@ -22,10 +23,11 @@ def tag_short_names(story: StoryState, gazetteer: Gazetteer, meanings: Meanings)
                 candidates_by_form.setdefault(plural(form), {})[person_id] = "family"
     forms_in_story = [form for form in candidates_by_form if story.words.issuperset(form.split())]
     for form in sorted(forms_in_story, key=lambda form: (-len(form), form)):
+        candidates = candidates_by_form[form]
         for passage in story.passages:
             for hit in find_occurrences(passage, form):
-                if story.is_available(passage, hit):
-                    _resolve_short_name(story, passage, hit, candidates_by_form[form], meanings)
+                if story.is_available(passage, hit) and not is_lookalike(passage.text, hit, candidates, gazetteer):
+                    _resolve_short_name(story, passage, hit, candidates, meanings)
 
 
 def find_occurrences(passage: StoryPassage, form: str) -> Iterator[NameHit]:
