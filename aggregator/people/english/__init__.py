@@ -157,3 +157,6 @@ SHOWBIZ_WORDS = _LISTS.words("SHOWBIZ_WORDS")
 
 CREDIT_WORDS = _LISTS.words("CREDIT_WORDS")
 """Every match of PHOTO_CREDIT contains one of these. Lines without any are not searched."""
+
+KOREAN_FAMILY_NAMES = _LISTS.words("KOREAN_FAMILY_NAMES")
+"""Frequent Korean family names, as English texts spell them."""

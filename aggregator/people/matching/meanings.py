@@ -57,6 +57,7 @@ class Meanings:
         self.pairs = tables.pairs
         self.families = tables.families
         self.latest_birth_year = tables.latest_birth_year
+        self.korean_names = tables.korean_names
         self.one_word_names = tables.one_word_names
         self.multi_word_names = tables.multi_word_names
 

@@ -1,7 +1,7 @@
 """Lookup tables over all names in the gazetteer. They take half a second to build, so `people.cache` stores them."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from aggregator.people import english
@@ -11,6 +11,7 @@ from aggregator.people.gazetteer.rows import Outline, iter_outlines
 from aggregator.people.gazetteer.sqlite_table import in_memory
 from aggregator.people.matching.names import given_name, split_name
 from aggregator.people.matching.pairs import WELL_KNOWN_FAME, PersonIds, derive_family_names, derive_first_name_pairs
+from aggregator.people.matching.syllables import index_korean_names
 from aggregator.people.matching.variants import map_variants
 from aggregator.people.spelling.fold import fold_names, key, single_spaced
 
@@ -35,6 +36,7 @@ class Spellings:
     unspaced_names: a multi-word name without its spaces → the name.
     one_word_names, multi_word_names: the candidates for spelling correction. They are lines of UTF-8, which load ten
     times faster than a table.
+    korean_names: the joined syllables of a Korean name → the name.
     """
 
     forms: Mapping[str, str]
@@ -51,6 +53,7 @@ class Spellings:
     unspaced_names: Mapping[str, str]
     one_word_names: bytes
     multi_word_names: bytes
+    korean_names: Mapping[str, str] = field(default_factory=dict)
 
 
 def get_spellings(gazetteer: Gazetteer) -> Spellings:
@@ -76,6 +79,7 @@ def preload_tables(gazetteer: Gazetteer) -> None:
         household_surnames=in_memory(tables.household_surnames),
         ids_by_first_name=in_memory(tables.ids_by_first_name),
         families=in_memory(tables.families),
+        korean_names=in_memory(tables.korean_names),
     )
 
 
@@ -106,6 +110,8 @@ def _build_spellings(gazetteer: Gazetteer) -> Spellings:
     split_names = [split_name(names[index], folded[index]) for index in canonical_indexes]
     surnames = dict.fromkeys(surname for _, surname in split_names if surname)
     ids_by_alias = _index_aliases(alias_counts, map(single_spaced, folded))
+    alias_keys = map(single_spaced, folded)
+    korean_names = index_korean_names(list(islice(alias_keys, count)) for _, count in alias_counts)
     by_first_name, by_surname = _group_by_name_parts(well_known.values())
     headline_names = _find_headline_names(by_first_name, by_surname)
     families = dict(derive_family_names(well_known))
@@ -130,6 +136,7 @@ def _build_spellings(gazetteer: Gazetteer) -> Spellings:
         unspaced_names={name.replace(" ", ""): name for form, name in forms.items() if form == name and " " in name},
         one_word_names=_encode_unique_lines(one_word_names),
         multi_word_names=_encode_unique_lines(name for name in all_names if " " in name),
+        korean_names=korean_names,
     )
 
 

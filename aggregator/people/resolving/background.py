@@ -50,6 +50,7 @@ def find_background_people(
     background -= _find_partly_named(headline, their_mentions)
     for person_id in listed_ids:
         background -= gazetteer.members(person_id)
+        background -= {group.id for group in gazetteer.groups_of(person_id)}
     if happenings & OF_COUPLES or _pattern("relationship").search(headline):
         is_split = "split" in happenings
         background -= _find_listed_partners(listed_ids, gazetteer, is_split)

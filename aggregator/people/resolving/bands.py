@@ -1,45 +1,96 @@
-"""Finds bands that a story names only in passing, or to introduce a member: "Tarns singer Al Fenn"."""
+"""Rules for bands: which names are coined, and which bands a story names only in passing."""
 
+import re
 from collections import defaultdict
 
 from aggregator.model import Field, Mention
 from aggregator.people.english import BAND_ROLES
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND
+from aggregator.people.matching.matcher import NameHit
 from aggregator.people.resolving.passage import StoryPassage
+from aggregator.people.resolving.respelled import RESPELLED_RULE
 from aggregator.people.resolving.roles import LEAD_CHARS
 from aggregator.people.resolving.state import StoryState
+from aggregator.people.spelling.fold import key
+from aggregator.people.spelling.vocabulary import is_dictionary_word, load_vocabulary
+
+MEMBER_RULE = "member after their band"
+MIN_COINED_CHARS = 4  # three letters are often an abbreviation
+MAX_MEMBER_CHARS = 40
+
+_MEMBER_AFTER_BAND = re.compile(r" [Mm]embers?\b|['’]s? (?P<name>[A-Z]\w+)\b(?! [A-Z])")
 
 MentionStarts = set[tuple[Field, int]]  # offsets in the folded text
+
+
+def is_coined(name: str) -> bool:
+    """Whether a folded name is one word that is neither an English word nor a first name."""
+    if " " in name or len(name) < MIN_COINED_CHARS:
+        return False
+    return not is_dictionary_word(name) and not load_vocabulary().may_be_given(name)
+
+
+def precedes_member(passage: StoryPassage, hit: NameHit) -> bool:
+    """Whether the word "member" or a coined name follows: "TRN's Solbit", but not "TRN's Evening News"."""
+    match = _MEMBER_AFTER_BAND.match(passage.original_after(hit.end, MAX_MEMBER_CHARS))
+    if not match:
+        return False
+    return not match["name"] or is_coined(key(match["name"]))
 
 
 def find_incidental_bands(story: StoryState, gazetteer: Gazetteer) -> frozenset[str]:
     """Return the ids of the bands that should not be tagged.
 
-    Mentions that introduce a member don't count. A band is tagged if the title names it. It is also tagged if the lead
-    names it, or the body does more than once, provided that none of its members is in the story.
+    A band is tagged if the title names it. It is also tagged if the lead names it, or the body does more than once,
+    provided that the story names none of its members in their own right. In the body, mentions that introduce such a
+    person don't count: "Tarns singer Al Fenn".
     """
     mentions = story.mentions_with_starts()
     mentions_by_band: defaultdict[str, list[Mention]] = defaultdict(list)
     for mention, _ in mentions:
         if BAND in gazetteer.person(mention.person).occupations:
             mentions_by_band[mention.person].append(mention)
-    starts = {(mention.field, start) for mention, start in mentions}
+    dependent_ids = {mention.person for mention, _ in mentions if _may_depend_on_band(mention, gazetteer)}
+    named_ids = story.identified_ids - dependent_ids
+    starts = {(mention.field, start) for mention, start in mentions if mention.person not in dependent_ids}
     return frozenset(
         band_id
         for band_id, band_mentions in mentions_by_band.items()
-        if _is_incidental(story, band_id, band_mentions, gazetteer, starts)
+        if not any(_is_band_of_headline(story, mention, gazetteer, starts) for mention in band_mentions)
+        and _is_incidental(story, band_mentions, gazetteer.members(band_id) & named_ids, starts)
     )
 
 
-def _is_incidental(
-    story: StoryState, band_id: str, mentions: list[Mention], gazetteer: Gazetteer, starts: MentionStarts
-) -> bool:
-    direct = [mention for mention in mentions if not _introduces_member(story.passage(mention.field), mention, starts)]
-    if any(mention.field == "title" for mention in direct):
-        return False
-    if not gazetteer.members(band_id).isdisjoint(story.identified_ids):
+def _may_depend_on_band(mention: Mention, gazetteer: Gazetteer) -> bool:
+    """Whether a band may be the evidence for this mention, which must then not take the story from it."""
+    if mention.rule in (MEMBER_RULE, RESPELLED_RULE):
         return True
+    is_stage_name = " " not in mention.text and (mention.text.isupper() or mention.text.islower())
+    return is_stage_name and bool(gazetteer.groups_of(mention.person))
+
+
+def _is_band_of_headline(story: StoryState, mention: Mention, gazetteer: Gazetteer, starts: MentionStarts) -> bool:
+    """Whether the mention is in the title, and is not a town or a channel of the band's name: "Marble rapper"."""
+    if mention.field != "title":
+        return False
+    title = story.passage("title")
+    if not _introduces_member(title, mention, starts) or gazetteer.members(mention.person) & story.identified_ids:
+        return True
+    hit = title.hit_from_original(mention.start, mention.end)
+    if " " in hit.name:
+        return True
+    if mention.text.isupper() and (is_coined(hit.name) or precedes_member(title, hit)):
+        return True
+    return any(key(alias.text) == hit.name and not alias.needs for alias in gazetteer.entries[mention.person].aliases)
+
+
+def _is_incidental(
+    story: StoryState, mentions: list[Mention], member_ids: frozenset[str], starts: MentionStarts
+) -> bool:
+    if member_ids:
+        return True
+    direct = [mention for mention in mentions if not _introduces_member(story.passage(mention.field), mention, starts)]
     return len(direct) <= 1 and not any(mention.start < LEAD_CHARS for mention in direct)
 
 

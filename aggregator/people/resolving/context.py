@@ -9,6 +9,7 @@ from aggregator.people.matching.meanings import Meaning
 from aggregator.people.matching.names import surname
 from aggregator.people.matching.pairs import WELL_KNOWN_FAME
 from aggregator.people.matching.spellings import HOUSEHOLD_FAME
+from aggregator.people.resolving.bands import is_coined, precedes_member
 from aggregator.people.resolving.namesakes import follows_own_occupation
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.rejections import has_only_ordinary_words, may_be_ordinary_words
@@ -51,12 +52,28 @@ def score_meaning(
         is_doubtful = story.is_civic or (meaning.fame < WELL_KNOWN_FAME and story.is_off_topic)
         if not is_doubtful:
             return 1.0
+    if meaning.is_acronym and _is_stage_name_in_capitals(meaning, passage, hit, story, gazetteer):
+        return LINKED_SCORE
     score = _score_context(meaning, passage, hit, story, gazetteer)
     if meaning.rule == "full name" and follows_own_occupation(passage, hit, _occupations(meaning.people, gazetteer)):
         return score + OCCUPATION_SCORE
     if not score and is_one_word and meaning.fame >= HOUSEHOLD_FAME and meaning.rule == "full name":
         return float(is_used_as_stage_name(story, hit.name))
     return score
+
+
+def _is_stage_name_in_capitals(
+    meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
+) -> bool:
+    """Whether it is a member of a band in the story, or a band that is coined ("TARNZ") or has a member after it."""
+    if passage.rules.LANGUAGE != "en" or passage.style == "caps":
+        return False
+    if not passage.text.original_text(hit.start, hit.end).isupper():
+        return False
+    if BAND in _occupations(meaning.people, gazetteer):
+        return is_coined(hit.name) or precedes_member(passage, hit)
+    band_ids = {group.id for person_id in meaning.people for group in gazetteer.groups_of(person_id)}
+    return not band_ids.isdisjoint(story.identified_ids)
 
 
 def yields_to_better_known(

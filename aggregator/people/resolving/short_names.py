@@ -7,9 +7,11 @@ from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
 from aggregator.people.matching.names import build_short_forms, plural
 from aggregator.people.matching.punctuation import is_lookalike
+from aggregator.people.resolving.bands import MEMBER_RULE
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.rejections import is_capitalised, names_institution, word_after_hyphen
 from aggregator.people.resolving.state import PART_OF_LONGER_NAME, STRANGERS_NAME, StoryState
+from aggregator.people.spelling.fold import key
 
 
 def tag_short_names(story: StoryState, gazetteer: Gazetteer, meanings: Meanings) -> None:
@@ -21,6 +23,9 @@ def tag_short_names(story: StoryState, gazetteer: Gazetteer, meanings: Meanings)
             candidates_by_form.setdefault(form, {})[person_id] = kind
             if kind == "surname":
                 candidates_by_form.setdefault(plural(form), {})[person_id] = "family"
+    for mention, _ in story.mentions_with_starts():
+        if mention.rule == MEMBER_RULE and len(mention.text) > 1:
+            candidates_by_form.setdefault(key(mention.text), {}).setdefault(mention.person, "nickname")
     forms_in_story = [form for form in candidates_by_form if story.words.issuperset(form.split())]
     for form in sorted(forms_in_story, key=lambda form: (-len(form), form)):
         candidates = candidates_by_form[form]

@@ -66,6 +66,7 @@ class StoryState:
     identified_ids: the people who have an anchor.
     used_aliases: for each of them, the folded names of their anchors.
     claimed_offsets: for each field, the folded offsets that no further name may use.
+    korean_names: for each field, the Korean names in it, whether listed or not.
     is_headline: the story has no body.
     year: when it was published, if that is known.
     labelled_ids: the people whose full names are in its URL or category.
@@ -87,6 +88,7 @@ class StoryState:
         self.identified_ids: set[str] = set()
         self.used_aliases: dict[str, set[str]] = {}
         self.claimed_offsets: dict[str, set[int]] = {passage.field: set() for passage in passages}
+        self.korean_names: dict[Field, list[NameHit]] = {passage.field: [] for passage in passages}
         self.is_headline = not passages[-1].text.words.strip()
         self._mentions: list[Mention] = []
         self._mention_starts: list[int] = []

@@ -19,7 +19,13 @@ from aggregator.people.spelling.vocabulary import MIN_GIVEN_NAME_CHARS, load_voc
 from aggregator.people.unknown import english_names
 from aggregator.people.unknown.candidates import Candidate, find_candidates
 from aggregator.people.unknown.misspellings import MisspellingFinder
-from aggregator.people.unknown.surroundings import PERSON_ONLY_CLUES, PLACE, find_clues, find_exclusion_reason
+from aggregator.people.unknown.surroundings import (
+    KOREAN_NAME,
+    PERSON_ONLY_CLUES,
+    PLACE,
+    find_clues,
+    find_exclusion_reason,
+)
 
 MIN_SCORE = 2.0  # for a name to count as a person's
 CERTAIN_SCORE = 5.0  # gives a confidence of 1
@@ -88,10 +94,25 @@ class NewcomerFinder:
         for passage in reversed(story.passages):
             if passage.style not in ("sentence", "title"):
                 continue
+            for hit in story.korean_names[passage.field]:
+                self._add_korean_name(passage, hit, resolved[passage.field], names)
             for candidate in find_candidates(passage, self._vocabulary, resolved[passage.field]):
                 if resolved[passage.field].isdisjoint(range(candidate.start, candidate.end)):
                     self._add_candidate(passage, candidate, names)
         return names.values()
+
+    def _add_korean_name(
+        self, passage: StoryPassage, hit: NameHit, resolved: set[int], names: dict[tuple[str, str], _ScoredName]
+    ) -> None:
+        """Record three syllables as one name, and add their offsets to *resolved*."""
+        start, end = passage.text.span(hit.start, hit.end)
+        if not resolved.isdisjoint(range(start, end)):
+            return
+        resolved.update(range(start, end))
+        family, _, given = hit.name.partition(" ")
+        self._add_candidate(passage, Candidate(start, end, (family, given)), names)
+        if name := names.get((family, given)):
+            name.add_clue(KOREAN_NAME, MIN_SCORE)
 
     def _add_candidate(
         self, passage: StoryPassage, candidate: Candidate, names: dict[tuple[str, str], _ScoredName]
@@ -165,6 +186,8 @@ class NewcomerFinder:
 
     def _tag_if_misspelt(self, name: _ScoredName, story: StoryState) -> bool:
         """If the name is a misspelling of a known person's, tag the story with that person and return True."""
+        if KOREAN_NAME in name.clues:  # one letter makes another Korean name
+            return False
         slug = self._misspellings.find_person(" ".join(name.words), story)
         if slug is None:
             return False

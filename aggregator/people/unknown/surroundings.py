@@ -16,7 +16,8 @@ ACTOR = "an actor in brackets"
 PARTNER = "a partner"
 SPEECH = "speech"
 PLACE = "perhaps a place"
-PERSON_ONLY_CLUES = frozenset({AGE, OCCUPATION, ACTOR, PARTNER, SPEECH})
+KOREAN_NAME = "the form of a Korean name"
+PERSON_ONLY_CLUES = frozenset({AGE, OCCUPATION, ACTOR, PARTNER, SPEECH, KOREAN_NAME})
 
 _AGE_AFTER_NAME = re.compile(r",? \(?(?:aged? )?[1-9]\d[,).;:](?!\d)|,? aged? [1-9]\d\b")
 # Follows a character's name: "played by", or the actor's name in brackets.

@@ -38,12 +38,12 @@ def test_a_band_is_tagged_under_its_own_id(title: str, body: str) -> None:
 @pytest.mark.parametrize(
     ("title", "body"),
     [
-        ("Quarrymoors singer Al Fenn leaves", ""),
-        ("The Quarrymoors' Al Fenn leaves", "Al Fenn leaves."),
+        ("A singer leaves", "Quarrymoors singer Al Fenn leaves."),
+        ("Al Fenn leaves", "The Quarrymoors' Al Fenn leaves."),
         ("Al Fenn leaves", "He sang with the Quarrymoors for years."),
     ],
 )
-def test_a_band_that_only_introduces_a_member_is_not_tagged(title: str, body: str) -> None:
+def test_a_band_that_only_introduces_a_member_in_the_body_is_not_tagged(title: str, body: str) -> None:
     tagging = TAGGER.tag(title, body)
     assert {person.id for person in tagging.people} == {"al-fenn"}
     assert "says who somebody is" in {rejected.why for rejected in tagging.rejected}

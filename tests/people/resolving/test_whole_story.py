@@ -86,12 +86,12 @@ def test_a_relatives_surname_after_the_name_does_not_excuse_other_reasons(exampl
     "example",
     [
         Example("*The Zorbles* go on tour", "*Al Fenn* is glad."),
-        in_title("The Zorbles's *Al Fenn* goes on tour"),
+        in_title("*The Zorbles*'s *Al Fenn* goes on tour"),
         in_title("*The Zorbles*: singer *Al Fenn* is glad"),
     ],
     ids=str,
 )
-def test_a_band_is_tagged_beside_a_member_only_if_the_title_names_it_directly(example):
+def test_a_band_is_tagged_beside_a_member_if_the_title_names_it(example):
     assert mark_mentions(TAGGER, example) == example
 
 
