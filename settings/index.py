@@ -9,7 +9,7 @@ INDEX_CA_CERTS = ""  # CA bundle for verifying Elasticsearch. If empty, the syst
 INDEX_CA_FINGERPRINT = ""
 INDEX_TIMEOUT_S = 10.0  # Elasticsearch request timeout, in seconds. The server cancels a search after 80% of it.
 # Number of shards in a new Elasticsearch index. One is enough for 50 GB. With one shard, search results are ranked
-# exactly as in the embedded index.
+# almost exactly as in the embedded index.
 INDEX_SHARDS = 1
 # Number of replicas per shard. With `None`, there is one replica as soon as the cluster has a second node. On an
 # OpenSearch cluster that balances shards across zones, `None` gives each zone a copy.
