@@ -55,7 +55,6 @@ def test_the_event_with_the_most_outlets_comes_first_even_if_it_is_older(index: 
 @pytest.mark.usefixtures("long_digests")
 def test_events_beyond_the_limit_are_listed_briefly_or_counted(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(events, "MAX_EVENTS", 2)
-    monkeypatch.setattr(events, "MAX_BRIEFS", 3)
     store_as_event(
         index,
         *(
@@ -63,7 +62,7 @@ def test_events_beyond_the_limit_are_listed_briefly_or_counted(index: Index, mon
             for n, site in ((9, "quay"), (8, "port"), (7, "pier"))
         ),
     )
-    edition = compose_digest(index, *(make_outlet_story(f"site{n}", NOON + n * HOUR) for n in range(8)))
+    edition = compose_digest(index, *(make_outlet_story(f"site{n}", NOON + n * HOUR) for n in range(8)), max_events=5)
     assert [event.lead.outlet for event in edition.events] == ["quay", "site7"]
     assert [(brief.outlet, brief.more) for brief in edition.also] == [("site6", 0), ("site5", 0), ("site4", 0)]
     assert edition.left_out == 4

@@ -34,11 +34,14 @@ def make_events(title: str, count: int, outlets: int = 1, **fields) -> list[Stor
     return [make_tagged_story(f"{id}-{site}", title, 1, id, **fields) for id in events for site in range(outlets)]
 
 
-def send(index: Index, store: DigestStore, query: Node, *stories: Story, followed: tuple[str, ...] = ()) -> Edition:
+def send(
+    index: Index, store: DigestStore, query: Node, *stories: Story, followed: tuple[str, ...] = (), limit: int = FULL
+) -> Edition:
     index.load(stories)
     index.refresh()
     reader = ReaderProfile(followed=followed)
-    digest = compose_day(index, store, stories[0].time.date(), UTC_CLOCK, per_person=5, query=query, reader=reader)
+    day = stories[0].time.date()
+    digest = compose_day(index, store, day, UTC_CLOCK, per_person=5, query=query, reader=reader, max_events=limit)
     store.save(digest)
     return digest.edition
 
@@ -104,3 +107,25 @@ def test_major_news_returns_once_if_the_event_was_shown_as_that_of_somebody_else
         make_tagged_story(f"s{n}", title, n, "raid", happenings=("law", "arrest")) for n, title in enumerate(titles)
     ]
     assert [len(send(index, store, query, story).events) for story in stories] == [1, 1, 0]
+
+
+@pytest.mark.parametrize("query", [ZORA, WITHOUT_MILO, Words("mill")])
+@pytest.mark.parametrize("limit", [1, 16])
+def test_a_digest_has_the_chosen_number_of_events(index, store, query, limit):
+    assert len(list_items(send(index, store, query, *make_events(PLAIN, 18), limit=limit))) == limit
+
+
+@pytest.mark.parametrize(("watch", "query"), [((), Everything()), (("mine", "query"), ZORA)])
+def test_major_news_of_a_followed_person_is_added_to_a_short_digest(index, store, watch, query):
+    stories = [DIVORCE, *make_events(PLAIN, 2, outlets=6)]
+    edition = send(index, replace(store, watch=watch), query, *stories, followed=("zora-quill",), limit=2)
+    assert list_items(edition)[2:] == ["divorce"]
+    assert "Not shown" not in render(edition, "text")
+
+
+@pytest.mark.parametrize("form", ["html", "markdown", "text"])
+def test_events_under_more_about_a_person_count_as_shown(index, store, form):
+    store = replace(store, watch=(), people=("zora-quill",))
+    edition = send(index, store, Everything(), *make_events(PLAIN, 4), limit=2)
+    assert edition.left_out == 2
+    assert "Not shown" not in render(edition, form)

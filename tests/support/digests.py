@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
+from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest import DigestStore, Edition, StoredDigest, compose, gather
 from aggregator.index import Index
 from aggregator.model import Claim, ClaimStatus, Evidence, EvidenceLabel, Span, Story, UnlinkedName
@@ -33,12 +34,13 @@ def compose_digest(
     is_known: Callable[[str], bool] = lambda _: False,
     written: Mapping[date, Collection[str]] | None = None,
     reader: ReaderProfile = DEFAULT_READER,
+    max_events: int = DEFAULT_DIGEST_EVENTS,
 ) -> Edition:
     """Store the stories, and return the digest of a day."""
     index.put(stories)
     index.refresh()
     material = gather(index, day, clock, people, written or {})
-    return compose(index, material, per_person=per_person, is_known=is_known, reader=reader)
+    return compose(index, material, per_person=per_person, is_known=is_known, reader=reader, max_events=max_events)
 
 
 def with_evidence(story: Story, label: EvidenceLabel, sentence: str, speaker: str = "") -> Story:

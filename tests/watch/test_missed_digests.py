@@ -136,3 +136,10 @@ def test_yesterdays_digest_includes_missed_days_unless_it_is_sent_again(
     channels = [parse_channel(f"file:{subscriber.folder}")]
     list(make_service_for_morning_after(subscriber, 2).send(FRIDAY + 2 * DAY, None, channels, again=again))
     assert list_lead_outlets(subscriber)[-1] == expected
+
+
+def test_a_stored_digest_keeps_its_length_and_omitted_events_do_not_return(subscriber: Subscriber) -> None:
+    publish(subscriber, quay=0, pier=0, dock=0, sat=1)
+    make_digest_service(subscriber, digest_events=2).get_digest(FRIDAY, None)
+    run_job(subscriber, 0, 1)
+    assert [len(outlets) for outlets in list_lead_outlets(subscriber)] == [2, 1]

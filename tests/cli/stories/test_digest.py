@@ -240,3 +240,14 @@ def test_days_that_make_no_digest_are_refused(run: CliRunner, populated_dir: Pat
     result = run("digest", *DAY, "--since", since)
     assert result.returncode == 1
     assert message in result.stderr
+
+
+@pytest.mark.parametrize(("value", "limit"), [("0", "1"), ("51", "50")])
+def test_a_number_of_events_beyond_the_limits_is_refused(
+    run: CliRunner, monkeypatch: pytest.MonkeyPatch, value: str, limit: str
+) -> None:
+    monkeypatch.setenv("AGGREGATOR_DIGEST_EVENTS", value)
+    result = run("digest")
+    assert result.returncode != 0
+    assert "DIGEST_EVENTS" in result.stderr
+    assert limit in result.stderr
