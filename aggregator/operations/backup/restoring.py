@@ -59,7 +59,7 @@ def verify_backup(folder: Path) -> Manifest:
 
 
 def restore_project(folder: Path, manifest: Manifest, home: Path) -> None:
-    """Restore the settings, pipelines and spiders into the folder `home`.
+    """Restore the settings, pipelines, spiders and templates into the folder `home`.
 
     Raises BadInput if it has anything but what an interrupted restore of this backup has left.
     """

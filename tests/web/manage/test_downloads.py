@@ -1,6 +1,7 @@
 """Downloading a digest and the draft."""
 
 import json
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -9,12 +10,14 @@ from lxml.html import HtmlElement
 from aggregator.config import Config
 from aggregator.digest import file_name, render
 from aggregator.digest.formats import FILE_FORMATS, Format
+from aggregator.index import Index
 from aggregator.watch.digests import DigestService
 from tests.support.durations import DAY, HOUR
 from tests.support.forms import DRAFT_PATH, FormUser, list_lead_outlets
 from tests.support.newsroom import NOON
+from tests.support.own_templates import BROKEN, FOOTER, write_template
 from tests.support.watches import make_outlet_story
-from tests.support.web import NOW, add_stories, get_text
+from tests.support.web import NOW, add_stories, get_text, make_app, make_client
 
 TODAY, YESTERDAY = "/digests/2026-11-20", "/digests/2026-11-19"
 INTRO = "Good morning from the café"
@@ -105,3 +108,22 @@ def test_a_wrong_day_or_format_is_explained(user: FormUser, path: str, status: i
     response = user.client.get(path)
     assert response.status_code == status
     assert advice in response.text
+
+
+def test_a_download_has_the_template_unless_it_is_broken_and_the_page_never_has(
+    index: Index, settings: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("aggregator.config.project.home", lambda: tmp_path)
+    client = make_client(make_app(index, **settings))
+    write_template(tmp_path, "html")
+    assert FOOTER in client.get(f"{TODAY}/download").text
+    assert FOOTER not in client.get(TODAY).text
+    write_template(tmp_path, "html", BROKEN)
+    assert "quay tells" in client.get(f"{TODAY}/download").text
+
+
+def test_pages_and_downloads_have_the_chosen_number_of_events(index: Index, settings: dict[str, Any]) -> None:
+    client = make_client(make_app(index, **settings, digest_events=1))
+    for path in (TODAY, f"{TODAY}?since=2026-11-19", f"{TODAY}/download?format=csv"):
+        text = client.get(path).text
+        assert sum(f"{site} tells" in text for site in ("mole", "quay", "port")) == 1

@@ -1,0 +1,103 @@
+"""Writes each file of the general digest once, so that one which a user has edited, moved or deleted stays so."""
+
+import json
+import logging
+from collections.abc import Collection, Sequence
+from datetime import date
+from hashlib import sha256
+from pathlib import Path
+
+from aggregator.digest import DigestStore, Edition, Format, file_name
+from aggregator.digest.files import render_file
+from aggregator.digest.own_templates import list_own_formats
+from aggregator.digest.redaction import apply_takedowns
+from aggregator.errors import BadInput
+from aggregator.text.files import save
+from aggregator.watch.digests import DigestService
+
+log = logging.getLogger(__name__)
+STATES_FILE = "files.state"  # beside the stored digests; it has the state of each recent file by its name, as JSON
+# A file's state is one of these two, or else the checksum of an empty digest, which news may still replace.
+DUE = "due"  # it is to be written even if it exists
+DONE = "done"
+
+
+class DailyFiles:
+    """One run's work on the files in DIGEST_DIR. `names` lists those that it has written, and `errors` its failures."""
+
+    def __init__(self, digests: DigestService) -> None:
+        self.names: list[str] = []
+        self.errors: list[str] = []
+        self._digests = digests
+        self._config = digests.config
+        self._store = DigestStore(self._config.digest_dir, self._config.timezone)
+        self._states_path = self._store.path(digests.now.date()).with_name(STATES_FILE)
+        self._states = _load_states(self._states_path)
+
+    def write(self, days: Sequence[date], new_days: Collection[date]) -> None:
+        """Write HTML, and each format that has a template, for those of the days that are new or have a stored digest.
+
+        new_days: their HTML replaces an existing file, which was written before the day's news was complete.
+        """
+        forms: list[Format] = ["html"]
+        forms += [form for form in list_own_formats(self._config.templates_dir) if form != "html"]
+        for day in sorted(days):
+            if day in new_days:
+                edition = self._digests.get_digest(day, None).edition
+                self._states[file_name(edition, "html")] = DUE
+                self._write_formats(edition, self._find_due(edition, forms))
+            elif (stored := self._store.load(day)) and (due := self._find_due(stored.edition, forms)):
+                edition = self._digests.get_digest(day, None, retry_empty=False).edition
+                self._write_formats(apply_takedowns(self._digests.index, edition), due)
+        self._save_states(days)
+
+    def _find_due(self, edition: Edition, forms: Sequence[Format]) -> list[Format]:
+        return [form for form in forms if self._is_due(edition, file_name(edition, form))]
+
+    def _is_due(self, edition: Edition, name: str) -> bool:
+        path = self._store.folder / name
+        state = self._states.get(name)
+        if state is None:
+            return not path.exists()
+        if state in (DUE, DONE):
+            return state == DUE
+        is_edited = _checksum(path) not in (state, None)
+        return not edition.is_empty and not is_edited
+
+    def _write_formats(self, edition: Edition, forms: Sequence[Format]) -> None:
+        for form in forms:
+            path = self._store.folder / file_name(edition, form)
+            try:
+                save(path, [render_file(edition, form, self._config)])
+            except BadInput as error:  # the other formats and the mail may still work
+                self.errors.append(str(error))
+                continue
+            checksum = _checksum(path) if edition.is_empty else None
+            self._states[path.name] = checksum or DONE
+            self.names.append(path.name)
+
+    def _save_states(self, days: Sequence[date]) -> None:
+        """Save the states of the files of these days, and forget older ones."""
+        prefixes = tuple(f"digest-{day}" for day in days)
+        states = {name: state for name, state in self._states.items() if name.startswith(prefixes)}
+        if states == _load_states(self._states_path):
+            return
+        try:
+            save(self._states_path, [json.dumps(states)])
+        except BadInput as error:  # this must not stop the digest from being sent
+            log.warning("%s", error)
+
+
+def _load_states(path: Path) -> dict[str, str]:
+    """Return the saved states. Without them, only files that don't exist are written, so damage does no harm."""
+    try:
+        return dict(json.loads(path.read_bytes()))
+    except (OSError, TypeError, ValueError):
+        return {}
+
+
+def _checksum(path: Path) -> str | None:
+    try:
+        return sha256(path.read_bytes()).hexdigest()
+    except OSError:
+        return None
