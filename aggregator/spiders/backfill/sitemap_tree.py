@@ -62,6 +62,8 @@ class SitemapTree:
         self._old_in_a_row: Counter[_Group] = Counter()
         self._out_of_scope_in_a_row: Counter[str] = Counter()  # by series
         self._doubtful: list[list[_Waiting]] = []  # of each series, those that only a <lastmod> calls old, oldest first
+        self._adjoining: list[list[_Waiting]] = []  # the same by their numbers, from each end that is not called old
+        self._confirmed: set[str] = set()  # the URLs of those that have proved to be old
 
     def add(self, source: Source, *, is_guess: bool = False) -> None:
         """Add a sitemap. is_guess: nothing names it, so it need not exist."""
@@ -85,12 +87,19 @@ class SitemapTree:
                 elif link.url not in self._visited and link.url not in self._waiting:
                     wanted.append(sitemap)
             self._doubtful.append(sorted(doubtful, key=lambda waiting: waiting.latest))
+            if not is_plainly_older(series[-1].published, self._report.since):
+                self._adjoining.append(doubtful[::-1])
+            if not is_plainly_older(series[0].published, self._report.since):
+                self._adjoining.append(doubtful)
             for sitemap in await self._order_series(wanted):
                 self._enqueue(sitemap)
 
     async def walk(self) -> None:
-        """Read the sitemaps that were added. While stories are missing, doubt the dates of their indexes."""
+        """Read the sitemaps that were added. While stories may be missing, doubt the dates of their indexes."""
         await self._read_waiting()
+        # The stories of a misdated sitemap need not leave a gap that is long enough to be noticed.
+        while self._adjoining and not self._report.is_covered_by_feeds:
+            await self._check_dates(self._adjoining.pop(0))
         while self._doubtful and not self._report.covers_period:
             series = self._doubtful.pop(0)
             await self._check_dates(series[::-1])
@@ -115,7 +124,9 @@ class SitemapTree:
                 return
             if sitemap.url not in self._visited:
                 is_newer = await self._read_if_newer(replace(sitemap, latest=self._report.began))
-                confirmations = 0 if is_newer else confirmations + 1
+                if not is_newer:
+                    self._confirmed.add(sitemap.url)
+            confirmations = confirmations + 1 if sitemap.url in self._confirmed else 0
 
     async def _read_if_newer(self, sitemap: _Waiting) -> bool:
         """Return whether a sitemap leads to stories since the day, and fetch them if so."""

@@ -1,5 +1,6 @@
 """A copy of a post in another edition changes no story's URL or text."""
 
+import re
 from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
@@ -217,3 +218,47 @@ def test_another_editions_note_of_an_update_changes_no_url(config):
     process_pages(config, page)
     process_pages(config, with_sentence(copy_page(page, 100), notice))
     assert [story.url for story in list_stored_stories(config)] == [page.url]
+
+
+IN_HOSPITAL = "Ruben Saltmarsh in hospital after fall on set"
+DIES = "Ruben Saltmarsh dies in hospital after fall on set"
+DEATH = "Ruben Saltmarsh has died at the age of 61, his family said in a statement on Friday."
+
+
+def make_numbered_post(title, opening=""):
+    page = make_dated_page(0, FETCHED - HOUR)
+    html = re.sub("<(title|h1)>[^<]*", rf"<\1>{title}", page.body.decode())
+    html = html.replace("</h1>", f"</h1><p>{opening}</p>")
+    return replace(page, url="https://quay.example/news/418730/saltmarsh-after-his-fall", body=html.encode())
+
+
+@pytest.mark.parametrize(
+    ("title", "opening", "hours"),
+    [
+        (DIES, DEATH, 2),
+        (DIES, "", 2),
+        ("Ruben Saltmarsh not in hospital after fall on set", "", 2),
+        ("Ruben Saltmarsh awake in hospital after fall on set", "", 2),
+        (IN_HOSPITAL, DEATH, 30),
+    ],
+)
+def test_a_page_with_news_of_its_own_is_no_copy(config, title, opening, hours):
+    rewritten = copy_page(make_numbered_post(title, opening), hours)
+    process_pages(config, make_numbered_post(IN_HOSPITAL))
+    process_pages(config, rewritten)
+    assert get_record(config, rewritten).next_due
+    for stories in stored_and_replayed(config):
+        assert any(story.title == title and opening in story.body for story in stories)
+
+
+def test_news_at_the_end_of_a_page_is_stored(config):
+    page = make_numbered_post(IN_HOSPITAL)
+    process_pages(config, page)
+    process_pages(config, with_sentence(copy_page(page, 30), DEATH))
+    assert any(DEATH in story.body for story in list_stored_stories(config))
+
+
+def test_an_edition_that_lags_behind_undoes_no_rewrite(config):
+    process_pages(config, make_numbered_post(DIES, DEATH))
+    process_pages(config, copy_page(make_numbered_post(IN_HOSPITAL), 2))
+    assert [story.title for story in list_stored_stories(config)] == [DIES]

@@ -38,6 +38,16 @@ def test_an_index_that_is_years_behind_is_doubted(site, project, backfill, store
     assert stored() == posts[:5]
 
 
+@pytest.mark.parametrize("step", [1, -1])
+def test_misdated_sitemaps_in_the_middle_are_read_although_no_gap_shows(site, project, backfill, stored, step):
+    posts = site.add_posts([1, 20, 40, 70, 80, 90, 200, 210, 220, 230, 240])
+    parts = [posts[:4], *([post] for post in posts[4:])][::step]
+    ages = [1, 3500, 3400, 3000, 3100, 4000, 4100, 1][::step]
+    project.add_site("quay", sitemaps=(put_series(site, parts, lambda number: days_ago(ages[number])),))
+    backfill()
+    assert stored() == posts[:6]
+
+
 def test_a_true_index_is_believed_after_a_few_sitemaps(site, project, backfill):
     posts = site.add_posts([10, *range(200, 220)])
     index = put_series(site, [[post] for post in posts], lambda number: posts[number].published)
