@@ -4,6 +4,8 @@ import csv
 import io
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from aggregator.model import Story, to_dict
@@ -80,9 +82,21 @@ def _all_fields(story: Story) -> dict[str, Any]:
     return fields
 
 
+def in_whole_seconds(time: datetime | None) -> datetime | None:
+    return time.replace(microsecond=0) if time else None
+
+
+def _without_fractions(story: Story) -> Story:
+    """Give the outlet's times one form, because pandas takes the format of a column from its first value.
+
+    `fetched` stays exact, since an import recognises a fetch by it.
+    """
+    return replace(story, published=in_whole_seconds(story.published), updated=in_whole_seconds(story.updated))
+
+
 def _to_json(story: Story) -> str:
     """Return a story as JSON. History says so, or an import would make it news."""
-    fields = story_to_dict(story)
+    fields = story_to_dict(_without_fractions(story))
     if story.is_history:
         fields["is_history"] = True
     return jsonlines.dump(fields)
@@ -127,7 +141,7 @@ def story_to_cells(story: Story) -> dict[str, str]:
 
     People and credits are given by name, notices and edits by kind, media and author pages by URL. `custom` is JSON.
     """
-    fields = story_to_dict(story)
+    fields = story_to_dict(_without_fractions(story))
     fields["people"] = [person["name"] for person in fields["people"]]
     fields["attributions"] = [attribution["outlet"] for attribution in fields["attributions"]]
     fields["media"] = [medium["url"] for medium in fields["media"]]

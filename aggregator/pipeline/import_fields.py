@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from aggregator.pipeline.import_values import is_missing, unwrap_value
+from aggregator.pipeline.import_values import flatten_list, is_missing, unwrap_value
 from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.text import tables
 
@@ -66,9 +66,12 @@ def map_fields(fields: Mapping[str, Any]) -> dict[str, Any]:
     """Return the values of a record under our field names. The value of a missing field is None."""
     columns = {}
     for name, value in fields.items():
-        if not is_missing(value):
-            column = tables.normalize_column_name(str(name))
-            columns[column] = unwrap_value(value)
+        column = tables.normalize_column_name(str(name))
+        content = unwrap_value(value)
+        if isinstance(content, list):
+            content = flatten_list(_FIELD_BY_NAME.get(column), content)
+        if not is_missing(content):
+            columns[column] = content
     values = {field: _first_value(columns, names) for field, names in FIELD_NAMES.items()}
 
     embedded = fields.get("_embedded")  # the API of WordPress names the authors here, if it is called with ?_embed

@@ -9,11 +9,15 @@ from typing import Any
 
 from aggregator.errors import BadInput
 from aggregator.pipeline.import_dates import detect_day_first
-from aggregator.pipeline.import_fields import FIELD_NAMES, FULL_URL, REQUIRED_FIELDS, map_fields
+from aggregator.pipeline.import_fields import FIELD_NAMES, FULL_URL, REQUIRED_FIELDS, find_field, map_fields
 from aggregator.pipeline.import_guesses import find_address_column, find_date_columns, parse_address, parse_past_date
+from aggregator.pipeline.import_records import read_exported_state
+from aggregator.pipeline.import_values import is_missing
 from aggregator.text import json_records, tables
+from aggregator.text.printable import sanitize
 
 MAX_NAMED_COLUMNS = 5  # in a note
+MAX_UNUSED_FIELDS = 30  # in the note about a JSON file
 _MARKS_AND_SPACES = b"\xef\xbb\xbf\xff\xfe \t\r\n"  # the byte order marks of UTF-8 and UTF-16, and white space
 
 
@@ -72,8 +76,21 @@ class ImportReader:
         elif self._date_candidates:
             names = ", ".join(repr(name[:60]) for name in self._date_candidates[:MAX_NAMED_COLUMNS])
             report(f"several columns have dates, so none of them is used: {names}")
+        unused: dict[str, None] = {}  # in the order of the file
         for record in self._scan(report):
+            if not self._is_table and len(unused) <= MAX_UNUSED_FIELDS:
+                unused |= dict.fromkeys(self._find_unused_fields(record))
             yield record.place, record.error or self._with_guessed_fields(record)
+        if unused:
+            report(_describe_unused(list(unused)))
+
+    def _find_unused_fields(self, record: _FileRecord) -> list[str]:
+        """Return the unknown fields that have a value. Our own export has none, as its other fields are computed."""
+        if read_exported_state(record.fields):
+            return []
+        used = (self._url_column, self._date_column, "_embedded")
+        filled = [name for name, value in record.cells.items() if not is_missing(value)]
+        return [name for name in filled if name not in used and not find_field(name)]
 
     def _with_guessed_fields(self, record: _FileRecord) -> Mapping[str, Any]:
         """Return a record's fields and its values in the guessed columns. One that doesn't fit there is left out."""
@@ -108,7 +125,18 @@ class ImportReader:
     def _scan_json(self) -> Iterator[_FileRecord]:
         for record in json_records.read_json_records(self._path, self._is_record):
             fields = record.fields or {}
-            yield _FileRecord(f"record {record.number}", fields, fields, record.error)
+            cells = {name: _unwrap_single(value) for name, value in fields.items()}
+            yield _FileRecord(f"record {record.number}", fields, cells, record.error)
+
+
+def _unwrap_single(value: Any) -> Any:
+    return value[0] if isinstance(value, list) and len(value) == 1 else value
+
+
+def _describe_unused(names: list[str]) -> str:
+    shown = ", ".join(sanitize(name[:60]) for name in names[:MAX_UNUSED_FIELDS])
+    rest = " and others" if len(names) > MAX_UNUSED_FIELDS else ""
+    return f"fields that are not used: {shown}{rest}"
 
 
 def _is_table(path: Path) -> bool:

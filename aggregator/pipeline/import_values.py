@@ -22,6 +22,7 @@ from aggregator.text.printable import sanitize
 from aggregator.text.tables import parse_integer
 
 MAX_LIST_CHARS = 5_000
+MAX_WRITTEN_LIST_CHARS = 200_000
 
 # How pandas, R, databases and people write an empty cell. The case matters, because Nan and Na are names.
 _MISSING_VALUES = frozenset(
@@ -52,6 +53,33 @@ def unwrap_value(value: Any) -> Any:
     if isinstance(value, Mapping):
         return value.get("name") or value.get("rendered") or value.get("content")
     return value
+
+
+def flatten_list(field: str | None, values: list[Any]) -> Any:
+    """Return what a list means as the value of a field. Scrapy's `getall()` and `ItemLoader` give such lists.
+
+    The parts of a text or a title are joined. Authors stay a list, and so do several URLs, because the wrong one would
+    overwrite another story. Of any other values, the first is taken.
+    """
+    if field == "authors":
+        return values
+    texts = [str(value) for value in values if isinstance(value, str | int | float)]
+    parts = [text.strip() for text in texts if text.strip()]
+    if field in ("body", "extra_text"):
+        return "\n\n".join(parts)
+    distinct = list(dict.fromkeys(parts))
+    if len(distinct) > 1 and field == "title":
+        has_own_spaces = any(text != text.strip() for text in texts)  # as the text nodes of one element have
+        return "".join(texts) if has_own_spaces else " ".join(parts)
+    if len(distinct) > 1 and field == "url":
+        return distinct
+    return distinct[0] if distinct else None
+
+
+def flatten_written_list(field: str, text: str) -> str:
+    """Return a title or a body that was stored as "['One', 'Two']" as it is imported now. Any other text stays."""
+    values = _parse_list(text, MAX_WRITTEN_LIST_CHARS)
+    return str(flatten_list(field, values) or "") if values else text
 
 
 def html_to_text(text: str) -> str:
@@ -135,9 +163,9 @@ def _parse_bylines(text: str) -> Iterator[str]:
             yield from parse_names(byline) or (byline,)
 
 
-def _parse_list(text: str) -> list[object] | None:
+def _parse_list(text: str, max_chars: int = MAX_LIST_CHARS) -> list[object] | None:
     """Read a list as pandas writes it into a cell: ['Ada Lind', 'Ben Okoro']. Return None for any other text."""
-    if not text.startswith("[") or len(text) > MAX_LIST_CHARS:
+    if not text.startswith("[") or len(text) > max_chars:
         return None
     try:
         with warnings.catch_warnings(action="ignore"):  # Python warns of a backslash that begins no escape sequence

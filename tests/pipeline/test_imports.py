@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -14,6 +14,7 @@ from hypothesis import given, settings, strategies
 from openpyxl import Workbook
 
 from aggregator.config import Config
+from aggregator.errors import BadInput
 from aggregator.happenings.promotions import detect_promotion
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, save_takedown
@@ -310,3 +311,74 @@ def test_the_section_of_another_programs_record_counts_as_the_pages_own(import_f
     path = tmp_path / "records.json"
     path.write_text(json.dumps({"url": f"{SITE}/lamp", "title": "A lamp for the boat", "section": "Deals"}))
     assert import_file(path)[0].promotion == "shopping"
+
+
+BOAT = {"url": f"{SITE}/boat", "title": "Marla Quill buys a boat", "date": "2025-11-05T10:00:00Z"}
+
+
+def write_json(folder: Path, *records: object) -> Path:
+    path = folder / "items.json"
+    path.write_text(json.dumps(records))
+    return path
+
+
+@given(strategies.sets(strategies.sampled_from([*BOAT, "text", "site", "image", "section", "language", "author"])))
+def test_a_list_of_one_value_is_that_value(names: set[str]) -> None:
+    record = BOAT | {"text": "It's blue.", "site": "post", "image": f"{SITE}/boat.jpg"}
+    record |= {"section": "Boats", "language": "en", "author": "Ada Lind"}
+    with_lists = record | {name: ["\n", record[name], None] for name in names}
+    assert imports.parse_story(with_lists, "", NOON) == imports.parse_story(record, "", NOON)
+
+
+@pytest.mark.parametrize("title", [["Quill", "'s ", "boat"], ["Quill's", "boat"], ["Quill's boat", "Quill's boat"]])
+def test_the_parts_of_a_title_and_of_a_text_are_joined(title: list[str]) -> None:
+    story = imports.parse_story(BOAT | {"title": title, "body": [" "], "text": ["One. ", "\n", "Two."]}, "", NOON)
+    assert (story.title, story.body) == ("Quill's boat", "One.\n\nTwo.")
+
+
+def test_a_record_with_several_urls_is_refused() -> None:
+    with pytest.raises(BadInput, match="a list of 2 URLs"):
+        imports.parse_story(BOAT | {"url": [f"{SITE}/boat", f"{SITE}/jury"]}, "", NOON)
+
+
+def test_lists_with_unknown_names_give_the_url_and_the_date(import_file: Importer, tmp_path: Path) -> None:
+    record = {"title": [BOAT["title"]], "news_url": [BOAT["url"]], "posted": [BOAT["date"]]}
+    (story,) = import_file(write_json(tmp_path, record))
+    assert (story.url, story.time.date()) == (BOAT["url"], date(2025, 11, 5))
+
+
+def test_replacing_lists_that_were_stored_with_brackets_is_no_edit(import_file: Importer, tmp_path: Path) -> None:
+    lists = {"title": [BOAT["title"]], "text": ["It's blue.\n", "It has two masts."]}
+    import_file(write_json(tmp_path, BOAT | {name: str(value) for name, value in lists.items()}))
+    (story,) = import_file(write_json(tmp_path, BOAT | lists))
+    assert (story.title, story.revision) == (BOAT["title"], 1)
+
+
+@pytest.mark.parametrize("batch_size", [1, 200])
+def test_unused_json_fields_are_named_unless_they_are_our_own(
+    index: Index, small_gazetteer: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, batch_size: int
+) -> None:
+    monkeypatch.setattr(imports, "BATCH_SIZE", batch_size)
+    exported = exports.story_to_dict(replace(make_full_story(), id="a" * 32))
+    path = write_json(tmp_path, exported, BOAT | {"Writer": "Ada Lind", "tags": [], "article_text": "It is blue."})
+    notes = [step.note for step in imports.import_files(index, Config.load(), [path]) if step.note]
+    assert notes == ["fields that are not used: Writer, article_text"]
+
+
+def test_a_text_with_many_names_is_english() -> None:
+    text = "These singers posed for photographs before the show: " + "Baek Do Rim, Pyo Sol Bit, " * 20
+    assert imports.parse_story(BOAT | {"text": text}, "", NOON).language == "en"
+
+
+@pytest.mark.parametrize("to_lines", [exports.csv_lines, exports.json_lines])
+def test_an_export_drops_fractions_of_seconds_and_its_import_changes_nothing(
+    index: Index, import_file: Importer, tmp_path: Path, to_lines: Callable[[list[Story]], Iterable[str]]
+) -> None:
+    (story,) = import_file(write_json(tmp_path, BOAT))
+    exact = story.time.replace(second=7, microsecond=371_000)
+    story = replace(story, published=exact, updated=exact)
+    index.load([story])
+    path = tmp_path / "export"
+    path.write_text("".join(to_lines([story])))
+    assert path.read_text().count("2025-11-05T10:00:07Z") == 2
+    assert import_file(path) == [story]
