@@ -1,5 +1,7 @@
 """The period of a report, and the one that it is compared with."""
 
+import re
+from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
 from aggregator.errors import BadInput
@@ -7,9 +9,12 @@ from aggregator.query.nodes import Between
 from aggregator.report.sections import ReportPeriod
 from aggregator.search.lookup import parse_time_range
 from aggregator.text.days import Clock
+from aggregator.text.named_times import WEEKDAY
 
 WEEK = timedelta(days=7)
 MAX_PERIOD = timedelta(weeks=390)  # a timeline has at most 400 weeks
+_TWO_WEEKDAYS = re.compile(rf"\b{WEEKDAY}\b.+\b{WEEKDAY}\b", re.IGNORECASE)
+_NAMED_WEEK = re.compile(r"\b(?:this|next)\b", re.IGNORECASE)
 
 
 def last_seven_days(clock: Clock) -> Between:
@@ -33,6 +38,25 @@ def parse_report_period(
     if since or until:
         return parse_time_range(since, until, clock)
     return last_seven_days(clock)
+
+
+def find_last_complete_range(period: str, clock: Clock) -> Between | None:
+    """Return last week's range if *period* is a range of weekdays that begins today, and otherwise None.
+
+    On a Monday, a report on this week's "monday to sunday" would be nearly empty.
+    """
+    current = clock.period(period)
+    if current is None or not _TWO_WEEKDAYS.search(period) or _NAMED_WEEK.search(period):
+        return None
+    local_now = clock.now.astimezone(clock.zone)
+    today, tomorrow = clock.span(local_now.date())
+    start, end = current
+    if not today <= start < tomorrow < end:
+        return None
+    previous = replace(clock, now=local_now - WEEK).period(period)
+    if previous is None or not start - 2 * WEEK < previous[0] < start:  # the weekdays have dates beside them
+        return None
+    return Between(*previous)
 
 
 def close_period(between: Between, clock: Clock) -> ReportPeriod:

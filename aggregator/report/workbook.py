@@ -7,6 +7,7 @@ from aggregator.report.sections import CoverageReport
 from aggregator.text.spreadsheet import Cell, Chart, Link, build_sheets
 
 MAX_COLUMN_CHARS = 90
+BAR_LABELS = {"day": "d mmm", "month": "mmm yyyy"}
 
 Rows = Iterator[tuple[Cell, ...]]
 
@@ -31,7 +32,8 @@ def report_workbook(report: CoverageReport) -> bytes:
     tables = {name: list(rows) for name, rows in sheets.items()}
     widths = {name: _column_widths(rows) for name, rows in tables.items()}
     has_chart = any(person.has_chart for person in report.people)
-    chart = Chart(f"Stories by {report.chart_unit}", data=chart_sheet, sheet="Summary") if has_chart else None
+    date_format = BAR_LABELS.get(report.chart_unit, "d mmm yyyy")
+    chart = Chart(f"Stories by {report.chart_unit}", chart_sheet, "Summary", date_format) if has_chart else None
     return build_sheets(tables, widths, has_filters=True, chart=chart)[0]
 
 

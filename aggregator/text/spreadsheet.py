@@ -26,11 +26,15 @@ class Link:
 
 @dataclass(frozen=True, slots=True)
 class Chart:
-    """A bar chart below the rows of a sheet. data: the sheet with a column of dates, and then counts."""
+    """A bar chart below the rows of a sheet. data: the sheet with a column of dates, and then counts.
+
+    date_format: how the bars are labelled, as a spreadsheet's number format.
+    """
 
     title: str
     data: str
     sheet: str
+    date_format: str = "d mmm"
 
 
 Cell = str | float | date | Link
@@ -73,7 +77,7 @@ def build_sheets(
         if has_filters and columns:
             sheet.auto_filter.ref = f"A1:{get_column_letter(columns)}{height}"
     if chart:
-        bars = _make_bars(chart.title, book[chart.data], *sizes[chart.data])
+        bars = _make_bars(chart, book[chart.data], *sizes[chart.data])
         book[chart.sheet].add_chart(bars, f"A{sizes[chart.sheet][0] + 2}")
     file = BytesIO()
     book.save(file)
@@ -101,14 +105,14 @@ def _make_cell(sheet: Any, value: Cell) -> Any:
     return cell
 
 
-def _make_bars(title: str, data: Any, height: int, columns: int) -> Any:
+def _make_bars(chart: Chart, data: Any, height: int, columns: int) -> Any:
     from openpyxl.chart import BarChart, Reference
 
     bars = BarChart()
-    bars.title, bars.width, bars.height = title, 24, 10  # centimetres
+    bars.title, bars.width, bars.height = chart.title, 24, 10  # centimetres
     bars.add_data(Reference(data, min_col=2, max_col=columns, min_row=1, max_row=height), titles_from_data=True)
     bars.set_categories(Reference(data, min_col=1, min_row=2, max_row=height))
-    bars.x_axis.number_format = "d mmm"
+    bars.x_axis.number_format = chart.date_format
     bars.x_axis.delete = bars.y_axis.delete = False  # or Excel hides the axes
     return bars
 

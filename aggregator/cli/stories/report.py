@@ -24,6 +24,7 @@ from aggregator.report import (
     report_workbook,
 )
 from aggregator.report.building import ReportSubject, find_subjects
+from aggregator.report.periods import close_period, find_last_complete_range
 from aggregator.report.subjects import title_topic
 from aggregator.text.days import Clock
 from aggregator.text.files import save
@@ -107,6 +108,10 @@ def write_report(
     if not any(map(str.strip, (*people, *celebrities, *titles))):
         raise BadInput('name at least one person or title, for example: aggregator report "Taylor Swift"')
     between = parse_report_period(clock, period, since, until)
+    if period and (complete := find_last_complete_range(period, clock)):
+        between = complete
+        dates = close_period(between, clock).name
+        print_message(f"{period!r} has only begun today, so the report covers {dates}; for today, use --period today")
     with open_project_index(config) as index:
         ids = [*_find_subjects(people, celebrities, names, index), *map(title_topic, titles)]
         report = build_report(

@@ -1,8 +1,10 @@
 """`aggregator report`."""
 
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
+import time_machine
 
 from tests.support.cli import CliRunner
 
@@ -46,3 +48,34 @@ def test_a_title_counts_the_stories_that_a_search_for_the_phrase_finds(run: CliR
     for section in report["people"]:
         search = run("search", section["query"], *NOVEMBER, "--format", "json").json
         assert section["totals"]["stories"] == search["total"] > 0
+
+
+@pytest.mark.parametrize(
+    ("day", "period", "dates", "has_note"),
+    [
+        (16, "monday to sunday", "9 to 15 November 2026", True),
+        (16, "Mon-Fri", "9 to 13 November 2026", True),
+        (20, "between friday and monday", "13 to 16 November 2026", True),
+        (17, "monday to sunday", "16 to 17 November 2026", False),
+        (16, "this monday to sunday", "16 November 2026", False),
+        (16, "monday 16 november to sunday 22 november", "16 November 2026", False),
+        (16, "monday", "16 November 2026", False),
+    ],
+)
+def test_weekdays_that_begin_today_are_those_of_last_week(
+    run: CliRunner, populated_dir: Path, day: int, period: str, dates: str, has_note: bool
+) -> None:
+    with time_machine.travel(f"2026-11-{day}T10:00:00+00:00"):
+        result = run("report", "tavi b", "--period", period)
+    assert dates in result.stdout
+    assert (f"the report covers {dates}" in result.stderr) == has_note
+
+
+def test_the_bars_of_a_chart_of_several_years_have_the_year(
+    run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("aggregator.report.sections.PersonCoverage.has_chart", True)
+    path = populated_dir / "years.xlsx"
+    run("report", "tavi b", "--since", "2024-01-01", "--until", "2026-11-30", "--out", str(path))
+    with ZipFile(path) as book:
+        assert b'formatCode="mmm yyyy"' in book.read("xl/charts/chart1.xml")
