@@ -10,6 +10,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is down"
           action: "look at its log; `aggregator doctor` says what is missing"
+      - alert: AggregatorAbsent
+        # The rule above misses a scrape job with another name, and a pod that has left service discovery.
+        expr: absent(aggregator_index_up)
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "no server reports metrics"
+          action: "check that `aggregator serve` or `aggregator run` is running, and that Prometheus scrapes it"
       - alert: AggregatorIndexDown
         expr: aggregator_index_up == 0
         for: 5m

@@ -91,3 +91,31 @@ def test_a_refused_address_counts_against_the_recipient_unless_the_sender_is_ove
     with pytest.raises(NotDelivered) as raised:
         send(sender, "ada")
     assert raised.type is expected
+
+
+@pytest.mark.parametrize(
+    ("reply", "advice"),
+    [
+        ("451 4.3.0 <ada@example.org>: Temporary lookup failure", "tell its administrator"),
+        ("450 4.7.1 Error: too much mail from 127.0.0.1", "tell its administrator"),
+        ("451 Temporary local problem", "tell its administrator"),
+        ("450 4.1.8 Sender address rejected: Domain not found", "check MAIL_FROM"),
+        ("454 4.7.1 Relay access denied", "check MAIL_FROM"),
+    ],
+)
+def test_a_server_in_trouble_is_not_the_fault_of_the_recipient(
+    sender: Sender, mailbox: Mailbox, reply: str, advice: str
+) -> None:
+    mailbox.recipient_errors = {"ada@example.org": reply}
+    with pytest.raises(MailRejected, match=advice):
+        send(sender, "ada")
+    send(sender, "bo")
+    assert mailbox.recipients == [["bo@example.org"]]
+
+
+def test_a_server_with_a_full_disk_is_not_the_fault_of_the_sender(
+    sender: Sender, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("smtplib.SMTP.mail", lambda *_: (452, b"4.3.1 Insufficient system storage"))
+    with pytest.raises(MailUnavailable, match=r"takes no mail for now .* tell its administrator"):
+        send(sender, "ada")

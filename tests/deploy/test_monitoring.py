@@ -102,3 +102,8 @@ def test_the_panels_do_not_overlap_and_have_a_source() -> None:
         assert not cells & occupied
         occupied |= cells
         assert panel["datasource"]["uid"] == "${source}"
+
+
+def test_the_loss_of_the_last_server_pages_whatever_its_job_is_named() -> None:
+    paging = [rule["expr"] for rule in load_rules() if rule["labels"]["severity"] == "page"]
+    assert "absent(aggregator_index_up)" in paging  # a server reports this metric even if its index is down
