@@ -49,5 +49,3 @@ def describe_printed_names(query: Node) -> Iterator[str]:
         case And(parts) | Or(parts):
             for part in parts:
                 yield from describe_printed_names(part)
-        case Not(part):
-            yield from describe_printed_names(part)

@@ -9,6 +9,7 @@ from aggregator.people import Gazetteer
 from aggregator.people.spelling.fold import key
 from aggregator.query.nodes import And, Node, Not, Preferring, all_of, wanted_values
 from aggregator.query.printed_names import match_untagged
+from aggregator.search.korean_names import list_other_spellings
 from aggregator.search.printed_names import is_plain_english
 
 MAX_NAMES = 12  # of one person
@@ -45,8 +46,9 @@ def list_distinct_names(gazetteer: Gazetteer, person_id: str) -> tuple[str, ...]
     person = gazetteer.person(person_id)
     parts = key(person.name).split()
     aliases = [alias for alias in person.aliases if key(alias) not in parts]
-    names = [name for name in dict.fromkeys((person.name, *aliases)) if not is_plain_english(name)]
-    return tuple(names[:MAX_NAMES])
+    names = [name for name in (person.name, *aliases) if not is_plain_english(name)]
+    names += [other for name in names for other in list_other_spellings(name)]
+    return tuple(dict.fromkeys(names))[:MAX_NAMES]
 
 
 def count_untagged(index: Index, gazetteer: Gazetteer, person_id: str, *conditions: Node) -> UntaggedHeadlines | None:
