@@ -67,3 +67,7 @@ def test_a_watch_follows_the_name_and_not_the_listed_person(parser):
     nobody_listed = WatchQueryParser.from_gazetteer(lambda: Gazetteer.of([], []), Clock.of("UTC"))
     with_person, without = (each.parse('about:"Pyo Ra On"').node for each in (parser, nobody_listed))
     assert WatchScope.from_query(with_person).watched == WatchScope.from_query(without).watched
+
+
+def test_untagged_takes_another_spelling(index, parser):
+    assert find_ids(index, parse('untagged:"Pyo Ra On"', parser.lookup).node) == {"namesake"}

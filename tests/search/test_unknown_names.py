@@ -100,3 +100,7 @@ def test_a_filter_searches_for_an_unknown_name_of_one_word_and_says_so(index: In
 @pytest.mark.parametrize("word", ["Thornbi", "Zora", "tour", "Lighthouse", "with", "2031", "Unprintedd", "", "*"])
 def test_a_filter_refuses_any_other_single_word(index: Index, word: str) -> None:
     assert match_name(word, GAZETTEER, index) is None
+
+
+def test_a_filter_refuses_a_word_that_is_too_long_for_the_index(index: Index) -> None:
+    assert match_name("x" * 500, GAZETTEER, index) is None
