@@ -155,3 +155,11 @@ def test_an_accusation_without_the_topic_leads_to_later_legal_news(index):
     title = f"{HIM} behaviour was an open secret, says accuser"
     page = get_page(store(index, make_event("2025-03-01", title, 3)), f"{HIS}?{YEAR}")
     assert "Later legal news" in get_text(read_lines(page)[title])
+
+
+def test_a_report_keeps_the_main_events_that_its_timeline_lacks(index):
+    side_story = f"Why {HIM} sold his old boat to a lighthouse keeper"
+    client = store(index, [*make_event("2025-05-05", CHARGE, 2), *make_event("2025-06-05", side_story)])
+    page = get_page(client, f"/report?celebrity=tavian-brightwater&{YEAR}")
+    assert list(read_lines(page)) == [CHARGE]
+    assert list(map(get_text, page.cssselect("ul.dated .serif"))) == [side_story]
