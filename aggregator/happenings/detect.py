@@ -25,6 +25,11 @@ def normalise_headline(title: str) -> str:
     return _pattern("figures of speech").sub("_", text)
 
 
+def lower_headline(title: str) -> str:
+    """The headline in lower case and with straight quotation marks, but with all its words."""
+    return title[:MAX_TITLE_CHARS].translate(_QUOTES).lower()
+
+
 def detect_happenings(title: str) -> tuple[str, ...]:
     """The happenings of a headline, in the order of HAPPENINGS. A narrower kind comes with its broader one."""
     text = normalise_headline(title)

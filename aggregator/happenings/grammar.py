@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
 from typing import Self
@@ -36,7 +36,9 @@ class Headline:
     people: dict[str, set[str]]
 
     @classmethod
-    def parse(cls, text: str, mentions: Iterable[Mention]) -> Self:
+    def parse(
+        cls, text: str, mentions: Iterable[Mention], normalise: Callable[[str], str] = normalise_headline
+    ) -> Self:
         """mentions: the names in this text."""
         ids_by_span = defaultdict(set)
         for mention in mentions:
@@ -47,7 +49,7 @@ class Headline:
                 people[f"person{number}"] = ids
                 parts += [text[position:start], f"Person{number}"]
                 position = end
-        return cls(normalise_headline("".join(parts) + text[position:MAX_TITLE_CHARS]), people)
+        return cls(normalise("".join(parts) + text[position:MAX_TITLE_CHARS]), people)
 
     def is_background(self, position: int) -> bool:
         """Whether a position is in a part such as "amid their divorce", which presumes that the reader knows it."""

@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import lru_cache
 
 from aggregator.happenings.classifier import CLASSIFIED_KINDS, load_classifier
+from aggregator.happenings.detect import lower_headline
 from aggregator.happenings.grammar import Headline
 from aggregator.happenings.kinds import BROADER
 from aggregator.happenings.patterns import section_pattern
@@ -89,6 +90,11 @@ def parse_opening(story: Story) -> Headline:
     end = spans[0].end if spans else 0
     names = (mention for mention in story.mentions if mention.field == "body" and mention.end <= end)
     return Headline.parse(story.body[:end], names)
+
+
+def parse_title(story: Story) -> Headline:
+    """The headline with the names that the gazetteer lacks too, and with figures of speech such as "death hoax"."""
+    return Headline.parse(story.title, _names_in_title(story), lower_headline)
 
 
 def title_mentions(story: Story) -> tuple[Mention, ...]:

@@ -12,7 +12,7 @@ from aggregator.ranking.headline import is_teaser, topic_words
 from aggregator.ranking.overtaking import undoes
 from aggregator.ranking.past.events import PastEvent, PeriodEvents
 from aggregator.ranking.past.filler import is_filler
-from aggregator.ranking.past.outcomes import Aftermath, find_aftermaths, first_reports, match_quotable
+from aggregator.ranking.past.outcomes import Aftermath, AftermathReader, first_reports, match_quotable
 from aggregator.ranking.past.reading import in_order
 from aggregator.ranking.people import headline_names
 from aggregator.ranking.reversals import takes_back
@@ -38,9 +38,15 @@ def find_milestones(
 
     people: ids. If there are any, the headline of a main event names one of them. hidden: sites to leave out.
     """
-    events = PeriodEvents(index, all_of(query, match_quotable(hidden)), RankingCriteria(people=people))
+    return read_milestones(AftermathReader(index, hidden), query, people)
+
+
+def read_milestones(reader: AftermathReader, query: Node, people: Collection[str]) -> list[Milestone]:
+    """Like `find_milestones`, with a reader that the caller goes on to use."""
+    quotable = all_of(query, match_quotable(reader.hidden))
+    events = PeriodEvents(reader.index, quotable, RankingCriteria(people=people))
     main = _choose_main(next(events.read_batches()), people)
-    aftermaths = find_aftermaths(index, main, hidden)
+    aftermaths = reader.judge(main)
     lines = list(main)
     beneath: dict[str, Story] = {}
     for story in main:
