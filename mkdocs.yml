@@ -112,6 +112,7 @@ nav:
       - internals/extraction.md
       - internals/people.md
       - internals/labels.md
+      - internals/caveats.md
       - internals/posts.md
       - internals/backups.md
       - internals/grouping.md

@@ -60,6 +60,11 @@ def has_red_label(source: Story | Citation) -> bool:
     return label is not None and label.is_red
 
 
+def has_accusation(text: str) -> bool:
+    """Return whether a text has a word for an accusation or a crime."""
+    return _ACCUSATION.search(text) is not None
+
+
 def _is_reliable(evidence: Evidence, start: int) -> bool:
     match evidence.label:
         case "unnamed_source":
@@ -67,7 +72,7 @@ def _is_reliable(evidence: Evidence, start: int) -> bool:
         case "on_record":  # to call a headline "on the record" tells its reader nothing
             return evidence.field == "body" and _quotes_speech(evidence.sentence)
         case "allegation":
-            return bool(_ACCUSATION.search(evidence.sentence)) and not _NO_CHARGE.search(evidence.sentence)
+            return has_accusation(evidence.sentence) and not _NO_CHARGE.search(evidence.sentence)
         case _:
             return True
 

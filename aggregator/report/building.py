@@ -1,11 +1,12 @@
 """Builds a coverage report from an index. Its counts are those of the search `celebrity:ID` in the same period."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 from itertools import islice
+from typing import Literal
 
 from aggregator.clusters.shown_labels import show_label
 from aggregator.errors import BadInput
@@ -16,6 +17,7 @@ from aggregator.people import Gazetteer
 from aggregator.query.nodes import Between, Everything, Exact, Node, Phrase, all_of, any_of
 from aggregator.query.periods import is_long
 from aggregator.query.unknown_names import describe_unknown_name, is_full_name, match_unknown_name
+from aggregator.ranking.caveat_reading import read_caveats
 from aggregator.ranking.current import weigh_events
 from aggregator.ranking.people import find_person_threads, headline_names, headline_query
 from aggregator.ranking.variety import vary
@@ -245,16 +247,29 @@ class _SectionBuilder:
         return counts
 
     def _threads(self, about: Node, stories: Node, ids: Sequence[str]) -> Iterator[ReportHeadline]:
-        for thread in find_person_threads(self.index, about, ids, MAX_THREADS):
-            yield self._headline(thread.id, thread.story, all_of(stories, Exact("thread", thread.id)))
+        threads = find_person_threads(self.index, about, ids, MAX_THREADS)
+        return self._headlines({thread.id: thread.story for thread in threads}, stories, "thread")
 
     def _events(self, stories: Node, headlined: Node, ids: Sequence[str]) -> Iterator[ReportHeadline]:
-        for event in islice(vary(weigh_events(self.index, headlined, ids), by_wording=True), MAX_EVENTS):
-            yield self._headline(event.id, event.stories[0], all_of(stories, Exact("cluster", event.id)))
+        events = islice(vary(weigh_events(self.index, headlined, ids), by_wording=True), MAX_EVENTS)
+        return self._headlines({event.id: event.stories[0] for event in events}, stories, "cluster")
 
-    def _headline(self, id: str, story: Story, counted: Node) -> ReportHeadline:
-        outlet, url = self.outlet(story.site), join_url("", story.url)
-        return ReportHeadline(id, sanitize(story.title), outlet, url, self._local_time(story), self._total(counted))
+    def _headlines(
+        self, leads: Mapping[str, Story], stories: Node, field: Literal["thread", "cluster"]
+    ) -> Iterator[ReportHeadline]:
+        """leads: the story to show, by the id of its thread or event. stories: those that are counted."""
+        is_past = is_long(_to_query(self.period), self.clock.now)
+        caveats = read_caveats(self.index, list(leads.values()), is_past=is_past)
+        for id, story in leads.items():
+            yield ReportHeadline(
+                id=id,
+                headline=sanitize(story.title),
+                outlet=self.outlet(story.site),
+                url=join_url("", story.url),
+                at=self._local_time(story),
+                stories=self._total(all_of(stories, Exact(field, id))),
+                caveats=caveats[story.id].localize(self.outlet, self.clock.zone),
+            )
 
     def _list_stories(self, stories: Node, headlined: Node, subject: _Subject) -> Iterator[ReportStory]:
         if subject.ids:

@@ -3,30 +3,30 @@
 The code calls it a chronology, because `timeline` is the name of the counts over time.
 """
 
-from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from functools import partial
 
-from aggregator.clusters.citations import denial_of
-from aggregator.clusters.shown_labels import PLAIN_HEADING, show_label
-from aggregator.index import Index, Search
+from aggregator.clusters.shown_labels import has_accusation, show_label
+from aggregator.index import Index
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.index.prefetch import prefetching
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Everything, Exact, Node, all_of
+from aggregator.ranking.caveat_reading import MAX_DENIALS as MAX_DENIALS
+from aggregator.ranking.caveat_reading import read_past_caveats
+from aggregator.ranking.caveats import Caveats
 from aggregator.ranking.events import NOT_WITHDRAWN, latest_time
-from aggregator.ranking.past.milestones import Milestone, find_milestones
-from aggregator.ranking.past.outcomes import invites_denial
+from aggregator.ranking.past.milestones import Milestone, read_milestones
+from aggregator.ranking.past.outcomes import AftermathReader
 from aggregator.ranking.wording import has_wording
 from aggregator.report.sections import Chronology, ChronologyLine, ChronologyQuote
-from aggregator.revisions.marks import story_marks
 from aggregator.text.counts import pluralize
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 from aggregator.text.urls import join_url
 
-MAX_DENIALS = 10  # the newest that are read of one event
 # The topic misses some headlines of a ruling.
 LEGAL_NEWS = "(happening:law OR title:(judge OR jury OR charges OR cleared OR settled))"
 REACH_TOLERANCE = timedelta(days=7)  # a site need not have published on the very first day
@@ -48,21 +48,21 @@ class ChronologyBuilder:
     def build(self, about: Node, people: Collection[str]) -> Chronology:
         """Return the timeline of the period's stories that match *about*. people: see `find_milestones`."""
         query = all_of(about, self.period)
-        milestones = find_milestones(self.index, query, people, self.hidden)
-        readers = [partial(read, story) for story, _ in milestones for read in (self._count_sites, self._read_denials)]
-        with prefetching(self.index, *readers):
-            lines = [self._build_line(milestone, people) for milestone in milestones]
+        reader = AftermathReader(self.index, self.hidden)
+        milestones = read_milestones(reader, query, people)
+        stories = [milestone.story for milestone in milestones]
+        caveats = _without_lines(read_past_caveats(reader, stories))
+        with prefetching(self.index, *(partial(self._count_sites, story) for story in stories)):
+            lines = [self._build_line(milestone, caveats[milestone.story.id], people) for milestone in milestones]
         lines.sort(key=lambda line: line.at)  # a bare date is another time in each zone
         events = len(self.index.top_values(query, "cluster", MAX_BUCKETS))
         reach = f"{self._describe_start()} {self._describe_end()}".strip()
-        return Chronology(tuple(lines), events, is_count_cut=events == MAX_BUCKETS, reach=reach)
+        legal_query = self._build_legal_query([story for story in stories if _may_go_to_court(story)], people)
+        return Chronology(tuple(lines), events, events == MAX_BUCKETS, reach, legal_query)
 
-    def _build_line(self, milestone: Milestone, people: Collection[str]) -> ChronologyLine:
+    def _build_line(self, milestone: Milestone, caveats: Caveats, people: Collection[str]) -> ChronologyLine:
         story, later = milestone
-        denial = self._quote_denial(story)
-        quotes = [denial] if denial else []
-        if later and not (denial and denial.text == sanitize(later.title)):
-            quotes.append(self._quote(later, "Later headline", later.title))
+        caveats = caveats.localize(self.site_name, self.clock.zone)
         sites = self._count_sites(story)
         at = story.local_time(self.clock.zone)
         return ChronologyLine(
@@ -75,37 +75,24 @@ class ChronologyBuilder:
             language=story.language,
             outlets=len({self.site_name(site.value) for site in sites}),
             stories=sum(site.stories for site in sites),
-            legal_query=_build_legal_query(story, people, at.date()),
+            legal_query=self._build_legal_query([story], people) if _is_legal_matter(story) else "",
             is_after_period=self.period.end is not None and at >= self.period.end,
-            marks=tuple(story_marks(story)),
-            quotes=tuple(quotes),
+            marks=caveats.marks,
+            quotes=_list_quotes(caveats, later),
+            caveats=caveats,
         )
 
     def _count_sites(self, story: Story) -> Sequence[ValueBucket]:
         return self.index.top_values(_match_event(story), "site", MAX_BUCKETS, deduplicated=False)
 
-    def _read_denials(self, story: Story) -> list[Story]:
-        query = all_of(_match_event(story), Exact("is", "denied"))
-        return [hit.story for hit in self.index.search(Search(query, "newest", MAX_DENIALS, deduplicated=False)).hits]
-
-    def _quote_denial(self, shown: Story) -> ChronologyQuote | None:
-        """A hidden outlet's denial stays unless another outlet reports one, so that no denied claim stands alone."""
-        is_own_denial = shown.evidence and shown.evidence.label == "denial" and shown.evidence.field == "title"
-        if is_own_denial or has_wording(shown.title, "settlement") or has_wording(shown.title, "win"):
-            return None  # the event's denials answer the accusation, and not this headline
-        denials = {story.id: story for story in self._read_denials(shown)}
-        visible = [story for story in denials.values() if story.site not in self.hidden]
-        citation = denial_of(shown, visible) or denial_of(shown, denials.values())
-        label = show_label(citation)
-        if citation is None or label is None or label.sentence == shown.title:
-            return None
-        is_red = label.is_red and invites_denial(shown)
-        heading = label.heading if is_red else PLAIN_HEADING
-        return self._quote(denials[citation.story], heading, label.sentence, is_red=is_red)
-
-    def _quote(self, story: Story, heading: str, text: str, *, is_red: bool = False) -> ChronologyQuote:
-        outlet, url = sanitize(self.site_name(story.site)), join_url("", story.url)
-        return ChronologyQuote(heading, sanitize(text), outlet, url, story.local_time(self.clock.zone), is_red)
+    def _build_legal_query(self, stories: Sequence[Story], people: Collection[str]) -> str:
+        """Return the search for the legal news of these stories' people since the first. Empty without a story."""
+        if not stories:
+            return ""
+        terms = list(dict.fromkeys(term for story in stories for term in _list_legal_terms(story, people)))
+        whose = f"({' OR '.join(terms)})" if len(terms) > 1 else terms[0]
+        day = min(story.local_time(self.clock.zone) for story in stories).date()
+        return f"{whose} {LEGAL_NEWS} since:{day}"
 
     def _describe_start(self) -> str:
         """Return a sentence if some sites' stories begin only after the period does, or else an empty string."""
@@ -139,11 +126,37 @@ def _match_event(story: Story) -> Node:
     return all_of(Exact("cluster", story.event_id), NOT_WITHDRAWN)
 
 
-def _build_legal_query(story: Story, people: Collection[str], day: date) -> str:
-    """Return the search for the legal news of a story's people from this day on. Empty if it is no legal matter."""
-    if "law" not in story.happenings and not has_wording(story.title, "accusation"):
-        return ""
+def _without_lines(caveats: Mapping[str, Caveats]) -> dict[str, Caveats]:
+    """Leave out each later headline that has a line of its own, unless it takes the news back."""
+    shorter = {}
+    for id, found in caveats.items():
+        has_line = [quote.is_later_news and quote.story in caveats for quote in found.quotes]
+        if any(has_line) and not found.is_taken_back:
+            found = replace(found, quotes=found.quotes[: has_line.index(True)])  # that line has what follows it
+        shorter[id] = found
+    return shorter
+
+
+def _list_quotes(caveats: Caveats, later: Story | None) -> tuple[ChronologyQuote, ...]:
+    quotes = []
+    for quote in caveats.objections:
+        is_denial = quote.kind == "denial" and not quote.is_headline
+        if is_denial or (later and quote.story == later.id):
+            quotes.append(ChronologyQuote(quote.heading, quote.text, quote.outlet, quote.url, quote.at, quote.is_red))
+    return tuple(quotes)
+
+
+def _is_legal_matter(story: Story) -> bool:
+    return "law" in story.happenings or has_wording(story.title, "accusation")
+
+
+def _may_go_to_court(story: Story) -> bool:
+    label = show_label(story)
+    is_allegation = label is not None and label.label == "allegation"
+    return is_allegation or has_accusation(story.title) or _is_legal_matter(story)
+
+
+def _list_legal_terms(story: Story, people: Collection[str]) -> list[str]:
+    """Return a search term for each of a story's people, or else one for its matter."""
     subjects = [f"celebrity:{id}" for id in story.subject_ids if id in people or not people]
-    whose = f"({' OR '.join(subjects)})" if len(subjects) > 1 else "".join(subjects)
-    matter = f"thread:{story.thread}" if story.thread else f"cluster:{story.event_id}"
-    return f"{whose or matter} {LEGAL_NEWS} since:{day}"
+    return subjects or [f"thread:{story.thread}" if story.thread else f"cluster:{story.event_id}"]

@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 from jinja2 import Environment, PackageLoader, select_autoescape
 
 from aggregator.model import to_dict
+from aggregator.ranking.caveats import format_caveat
 from aggregator.report.sections import CoverageReport
 from aggregator.search.analytics.timeline import label_period
 from aggregator.text.counts import pluralize, sparkline
@@ -69,6 +70,7 @@ def _environment() -> Environment:
     )
     environment.filters |= {
         "bar_label": label_period,
+        "caveat": format_caveat,
         "day": lambda moment: f"{moment.day} {moment:%b %Y}",
         "stories": lambda count: pluralize(count, "story", "stories"),
         "sparkline": lambda counts: sparkline(counts) if len(counts) <= MAX_SPARKLINE_CHARS else "",

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import astuple
 
+from aggregator.ranking.caveats import Caveats, format_caveat
 from aggregator.report.sections import CoverageReport
 from aggregator.text.spreadsheet import Cell, Chart, Link, build_sheets
 
@@ -69,14 +70,15 @@ def _timeline(report: CoverageReport, field: str, unit: str) -> Rows:
 
 
 def _headlines(report: CoverageReport, field: str) -> Rows:
-    yield "person", "headline", "outlet", "published", "stories in the period", "url"
+    yield "person", "headline", "outlet", "published", "stories in the period", "url", "caveats"
     for person in report.people:
         for item in getattr(person, field):
-            yield person.name, Link(item.headline, item.url), item.outlet, item.at.date(), item.stories, item.url
+            headline, caveats = Link(item.headline, item.url), _format_caveats(item.caveats)
+            yield person.name, headline, item.outlet, item.at.date(), item.stories, item.url, caveats
 
 
 def _chronology(report: CoverageReport) -> Rows:
-    yield "person", "published", "headline", "outlet", "outlets of the event", "note", "url"
+    yield "person", "published", "headline", "outlet", "outlets of the event", "note", "url", "caveats"
     for person in report.people:
         if person.chronology is None:
             continue
@@ -84,9 +86,14 @@ def _chronology(report: CoverageReport) -> Rows:
             notes = [f"{quote.heading}: “{quote.text}” ({quote.outlet}, {quote.at.date()})" for quote in line.quotes]
             if "corrected" in line.marks:
                 notes.append("The outlet has corrected this story.")
-            headline = Link(line.headline, line.url)
-            yield person.name, line.at.date(), headline, line.outlet, line.outlets, " ".join(notes), line.url
-        yield person.name, "", "", "", "", f"{person.chronology.selection} {person.chronology.reach}".strip(), ""
+            headline, caveats = Link(line.headline, line.url), _format_caveats(line.caveats)
+            yield person.name, line.at.date(), headline, line.outlet, line.outlets, " ".join(notes), line.url, caveats
+        yield person.name, "", "", "", "", f"{person.chronology.selection} {person.chronology.reach}".strip(), "", ""
+
+
+def _format_caveats(caveats: Caveats) -> str:
+    quotes = [format_caveat(quote, quote.at.date().isoformat()) for quote in caveats.quotes]
+    return "; ".join(caveats.warnings + quotes)
 
 
 def _counts(report: CoverageReport, field: str, heading: str) -> Rows:

@@ -11,9 +11,8 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sites, Until
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
+from aggregator.cli.terminal.caveats import format_caveats
 from aggregator.cli.terminal.formatting import (
-    format_later_headline,
-    format_shown_label,
     format_time,
     pluralize,
     print_indented,
@@ -21,14 +20,15 @@ from aggregator.cli.terminal.formatting import (
 from aggregator.cli.terminal.output import print_lines, print_message, spinner, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
-from aggregator.model import Cluster, Story, to_dict
+from aggregator.model import Cluster, to_dict
 from aggregator.query.nodes import all_of
 from aggregator.query.periods import find_period, is_long
+from aggregator.ranking.caveat_reading import read_caveats_by_id
+from aggregator.ranking.caveats import Caveats
 from aggregator.ranking.events import NOT_WITHDRAWN, find_top_event_ids
 from aggregator.ranking.past.order import find_top_headlines
-from aggregator.ranking.past.outcomes import find_later_headlines
 from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, load_cluster_under, regroup
-from aggregator.search.sites import find_outlet_names
+from aggregator.search.sites import load_site_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -65,21 +65,21 @@ def list_events(
         names = PersonLookup(config)
         query = selection.to_query(names, clock, index)
         may_look_back = sort == "top" or (output_format == "table" and sys.stdout.isatty())
-        later: Mapping[str, Story] = {}
+        is_past = sort != "heat" and may_look_back and is_long(find_period(query), clock.now)
         if sort == "heat":
             events = find_hottest(index, all_of(query, NOT_WITHDRAWN), clock.now, limit)
-        elif may_look_back and is_long(find_period(query), clock.now):
+        elif is_past:
             headlines = list(find_top_headlines(index, query, names.gazetteer, limit).values())
             events = tuple(filter(None, (load_cluster_under(index, story, clock.now) for story in headlines)))
-            later = find_later_headlines(index, headlines) if output_format == "table" else {}
         else:
             ids = find_top_event_ids(index, query, clock.now, names.gazetteer, limit)
             events = tuple(filter(None, (load_cluster(index, id, clock.now) for id in ids)))
-        cited = index.get([event.citation.story for event in events if event.citation])
-        outlets = find_outlet_names(index, filter(None, (*cited, *later.values())))
+        shown_ids = [event.headline_id for event in events if output_format == "table"]
+        caveats = read_caveats_by_id(index, shown_ids, is_past=is_past)
+        outlets = load_site_names(index)
         hints = [] if events else list(selection.explain_no_results(index, config))
     if output_format == "table":
-        _print_events(events, later, outlets, clock)
+        _print_events(events, caveats, outlets, clock)
     else:
         print_lines(jsonlines.dump(_to_json(event)) for event in events)
     for line in (pluralize(len(events), "event"), *hints):
@@ -109,26 +109,21 @@ def _to_json(event: Cluster) -> dict[str, object]:
 
 
 def _print_events(
-    events: tuple[Cluster, ...], later: Mapping[str, Story], outlets: Mapping[str, str], clock: Clock
+    events: tuple[Cluster, ...], caveats: Mapping[str, Caveats], outlets: Mapping[str, str], clock: Clock
 ) -> None:
     console = stdout_console()
     for event in events:
         console.print(Text(sanitize(event.headline), "bold"))
-        if event.headline_id in later:
-            print_indented(console, Text(format_later_headline(later[event.headline_id], outlets, clock)))
-        for line in _event_lines(event, outlets, clock):
+        for line in _event_lines(event, caveats[event.headline_id], outlets, clock):
             print_indented(console, line)
         console.print()
 
 
-def _event_lines(event: Cluster, outlets: Mapping[str, str], clock: Clock) -> Iterator[Text]:
+def _event_lines(event: Cluster, caveats: Caveats, outlets: Mapping[str, str], clock: Clock) -> Iterator[Text]:
     """outlets: outlet names, by site."""
     size = f"{pluralize(event.size, 'story', 'stories')} at {pluralize(len(event.outlets), 'outlet')}"
     yield Text(f"{size} · latest {format_time(event.last_seen, clock)} · heat {event.heat:.2f}", "dim")
     if event.people:
         yield Text(sanitize(", ".join(person.name for person in event.people[:MAX_PEOPLE])), "cyan")
-    if citation := event.citation:
-        outlet = outlets.get(citation.site, citation.site)
-        if label := format_shown_label(citation, outlet, event.headline):
-            yield Text(label)
+    yield from format_caveats(caveats, outlets, clock)
     yield Text(f"aggregator clusters show {sanitize(event.id)}", "green")

@@ -10,6 +10,7 @@ from rich.text import Text
 from aggregator.attribution import load as load_outlets
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.stories.story import find_story
+from aggregator.cli.terminal.caveats import format_caveats
 from aggregator.cli.terminal.formatting import add_row, format_shown_label, format_time, make_table
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
@@ -21,6 +22,7 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Story, to_dict
 from aggregator.query.nodes import Exact
+from aggregator.ranking.caveats import Caveats, find_caveats
 from aggregator.ranking.describe import choose_headline
 from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.text import jsonlines
@@ -92,6 +94,10 @@ def _print_coverage(coverage: Coverage, stories: Sequence[Story], clock: Clock) 
     console.print(Text(sanitize(lead.title), "bold"))
     if marks := entries[lead.id].marks:
         console.print(Text(f"marked as: {', '.join(marks)}"))
+    quotes = find_caveats(lead, stories, main_id=lead.id).quotes
+    later_news = Caveats(quotes=tuple(quote for quote in quotes if quote.is_later_news))  # all labels follow below
+    for caveat in format_caveats(later_news, {}, clock):
+        console.print(caveat)
     if coverage.origin_note:
         console.print(Text(sanitize(coverage.origin_note)))
     earliest_fetched = entries[coverage.first_seen]

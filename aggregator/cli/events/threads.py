@@ -11,12 +11,15 @@ from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sit
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
 from aggregator.cli.stories.correct import command_line_corrector
-from aggregator.cli.terminal.formatting import format_shown_label, format_time, pluralize, print_indented
+from aggregator.cli.terminal.caveats import format_caveats
+from aggregator.cli.terminal.formatting import format_time, pluralize, print_indented
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import thread_corrections
 from aggregator.model import Thread, ThreadEvent, to_dict
+from aggregator.ranking.caveat_reading import read_caveats_by_id
+from aggregator.ranking.caveats import Caveats
 from aggregator.search.sites import load_site_names
 from aggregator.search.threads import find_threads, get_thread
 from aggregator.text import jsonlines
@@ -58,9 +61,11 @@ def list_threads(
     with open_project_index(config) as index:
         threads = find_threads(index, selection.to_query(PersonLookup(config), clock, index), limit)
         outlets = load_site_names(index)
+        shown_ids = [thread.main_event.headline_id for thread in threads if output_format == "table"]
+        caveats = read_caveats_by_id(index, shown_ids)
     if output_format == "table":
         for thread in threads:
-            _print_heading(thread, outlets, clock)
+            _print_heading(thread, caveats, outlets, clock)
             print_indented(stdout_console(), Text(f"aggregator threads show {thread.id}\n", "green"))
     else:
         print_lines(jsonlines.dump(to_dict(thread)) for thread in threads)
@@ -85,18 +90,20 @@ def show(
     with open_project_index(config) as index:
         thread = get_thread(index, thread_id.removeprefix("thread:"))
         outlets = load_site_names(index)
+        shown_ids = _list_headline_ids(thread, with_minor) if thread and output_format == "table" else []
+        caveats = read_caveats_by_id(index, shown_ids)
     if thread is None:
         raise BadInput(f"There is no thread {thread_id!r}; `aggregator threads list` shows the ids of threads")
     if output_format != "table":
         print_lines([jsonlines.dump(to_dict(thread))])
         return
     clock = Clock.of(config.timezone)
-    _print_heading(thread, outlets, clock)
+    _print_heading(thread, caveats, outlets, clock)
     for point in thread.turning_points:
         stdout_console().print()
-        _print_event(point, outlets, clock, "bold")
+        _print_event(point, caveats, outlets, clock, "bold")
         for minor in point.related if with_minor else ():
-            _print_event(minor, outlets, clock, "")
+            _print_event(minor, caveats, outlets, clock, "")
 
 
 @app.command()
@@ -148,7 +155,12 @@ def merge(
     print_message(f"the events of both threads are now in thread {thread}")
 
 
-def _print_heading(thread: Thread, outlets: Mapping[str, str], clock: Clock) -> None:
+def _list_headline_ids(thread: Thread, with_minor: bool) -> list[str]:
+    minor = [event for point in thread.turning_points for event in point.related if with_minor]
+    return [event.headline_id for event in (thread.main_event, *thread.turning_points, *minor)]
+
+
+def _print_heading(thread: Thread, caveats: Mapping[str, Caveats], outlets: Mapping[str, str], clock: Clock) -> None:
     console, site = stdout_console(), thread.main_event.site
     console.print(Text.assemble((sanitize(thread.title), "bold"), f" ({sanitize(outlets.get(site, site))})"))
     size = f"{pluralize(thread.size, 'story', 'stories')} in {pluralize(thread.events, 'event')}"
@@ -156,14 +168,17 @@ def _print_heading(thread: Thread, outlets: Mapping[str, str], clock: Clock) -> 
     print_indented(console, Text(f"{size} at {pluralize(thread.outlets, 'outlet')} · latest {latest}", "dim"))
     if thread.people:
         print_indented(console, Text(sanitize(", ".join(person.name for person in thread.people)), "cyan"))
+    for line in format_caveats(caveats[thread.main_event.headline_id], outlets, clock):
+        print_indented(console, line)
 
 
-def _print_event(event: ThreadEvent, outlets: Mapping[str, str], clock: Clock, style: str) -> None:
+def _print_event(
+    event: ThreadEvent, caveats: Mapping[str, Caveats], outlets: Mapping[str, str], clock: Clock, style: str
+) -> None:
     console = stdout_console()
     console.print(Text(sanitize(event.headline), style))
     details = (format_time(event.at, clock), outlets.get(event.site, event.site), f"event {event.id}")
     print_indented(console, Text(sanitize(" · ".join(details)), "dim"))
-    if denial := event.denial:
-        outlet = outlets.get(denial.site, denial.site)
-        print_indented(console, Text(format_shown_label(denial, outlet, event.headline)))
+    for line in format_caveats(caveats[event.headline_id], outlets, clock):
+        print_indented(console, line)
     print_indented(console, Text(sanitize(event.url), "dim"))

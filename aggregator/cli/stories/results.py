@@ -8,10 +8,10 @@ from rich.text import Text
 
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.stories.facets import format_facets
+from aggregator.cli.terminal.caveats import format_caveats
 from aggregator.cli.terminal.formatting import (
     format_later_headline,
     format_published,
-    format_shown_label,
     indent,
     pluralize,
     print_indented,
@@ -21,6 +21,7 @@ from aggregator.cli.terminal.output import stdout_console
 from aggregator.index import Hit, IndexResponse
 from aggregator.index.highlight import END, START
 from aggregator.model import Story
+from aggregator.ranking.caveats import Caveats, find_caveats
 from aggregator.revisions.marks import Mark, story_marks
 from aggregator.search import SearchResult
 from aggregator.search.analytics.coverage_counts import describe_other_coverage
@@ -47,11 +48,14 @@ def print_results(
     reasons: Mapping[str, Reasons],
     outlets: Mapping[str, str] = MappingProxyType({}),
     later: Mapping[str, Story] = MappingProxyType({}),
+    *,
+    caveats: Mapping[str, Caveats] = MappingProxyType({}),
 ) -> None:
     """Print the hits, the facets and the total.
 
     reasons: the components of each story's score, by story id. outlets: outlet names, by site.
-    later: the stories that have overtaken some of the hits, by the hit's id.
+    caveats: those of the hits that stand for their events, by story id. Other hits have only their own.
+    later: for programs of earlier releases, the stories that have overtaken some of the hits, by the hit's id.
     """
     console = stdout_console()
     result, roles = show_appearances(result)
@@ -62,6 +66,8 @@ def print_results(
             console.print(Text("Partial matches\n", "bold underline"))
         console.print(highlight_matches(hit.title or story.title, "bold"))
         for line in _hit_lines(hit, outlets.get(story.site, story.site), clock, roles.get(story.id) == "mention"):
+            print_indented(console, line)
+        for line in format_caveats(caveats.get(story.id) or find_caveats(story), outlets, clock, with_marks=False):
             print_indented(console, line)
         if story.id in later:
             print_indented(console, Text(format_later_headline(later[story.id], outlets, clock)))
@@ -85,14 +91,18 @@ def print_results(
 
 
 def format_near_matches(
-    matches: NearMatches, clock: Clock, outlets: Mapping[str, str] = MappingProxyType({})
+    matches: NearMatches,
+    clock: Clock,
+    outlets: Mapping[str, str] = MappingProxyType({}),
+    caveats: Mapping[str, Caveats] = MappingProxyType({}),
 ) -> Iterator[str]:
     """Lines that list the closest stories for a query without results."""
     yield f"no exact matches. {matches.note}"
     for hit in matches.response.hits:
         story = hit.story
         heading = sanitize(f"{story.title} · {outlets.get(story.site, story.site)} · {format_published(story, clock)}")
-        yield f"  {heading}\n  {sanitize(story.url)}"
+        notes = format_caveats(caveats.get(story.id) or find_caveats(story), outlets, clock)
+        yield "\n".join(f"  {line}" for line in (heading, *notes, sanitize(story.url)))
 
 
 def format_total(answer: IndexResponse, *, one_per_event: bool = False) -> str:
@@ -122,8 +132,6 @@ def _hit_lines(hit: Hit, outlet: str, clock: Clock, is_mention: bool) -> Iterato
         yield _people_line(story)
     for excerpt in hit.excerpts:
         yield highlight_matches(excerpt)
-    if label := format_shown_label(story, outlet, story.title):
-        yield Text(label)
 
 
 def _metadata_line(story: Story, outlet: str, clock: Clock) -> Text:

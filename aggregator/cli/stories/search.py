@@ -34,11 +34,11 @@ from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.index import Hit, Index, Search
 from aggregator.index.base import FacetField
-from aggregator.model import Story
 from aggregator.pipeline import exports
 from aggregator.query.nodes import Between, Everything, Words
 from aggregator.query.periods import find_period
-from aggregator.ranking.past.outcomes import find_later_headlines
+from aggregator.ranking.caveat_reading import read_caveats
+from aggregator.ranking.caveats import Caveats
 from aggregator.search import Searcher, SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
 from aggregator.search.explanations import Reasons, explain_scores
@@ -208,19 +208,21 @@ def search_stories(
             print_message(f"note: {note}")
         shown_hits = result.near.response.hits if result.near else result.response.hits
         listed = [hit.story for hit in shown_hits if output_format == "table"]
-        later = find_later_headlines(index, listed) if result.interpretation.looks_back and not over else {}
-        outlets = find_outlet_names(index, [*listed, *later.values()])
+        is_past = result.interpretation.looks_back
+        leads = listed if (request.is_by_event or is_past) and not over else []
+        caveats = read_caveats(index, leads, is_past=is_past)
+        outlets = find_outlet_names(index, listed)
         if over:
             date_range = parse_date_range(since, until, clock)
             print_histogram(index, result.search.query, clock, over, date_range, output_format, result.search.stand_ins)
         else:
             reasons = explain_scores(index, result) if explain else {}
-            _print_result(result, output_format, clock, names, reasons, outlets, later)
+            _print_result(result, output_format, clock, names, reasons, outlets, caveats)
         if not result.response.total:
             for line in _no_results_messages(result, index, query, selection, config, names, has_advice=bool(advice)):
                 print_message(line)
         if result.near and output_format == "table":
-            for line in format_near_matches(result.near, clock, outlets):
+            for line in format_near_matches(result.near, clock, outlets, caveats):
                 print_message(line)
 
 
@@ -302,13 +304,13 @@ def _print_result(
     names: PersonLookup,
     reasons: Mapping[str, Reasons],
     outlets: Mapping[str, str],
-    later: Mapping[str, Story],
+    caveats: Mapping[str, Caveats],
 ) -> None:
     if output_format == "table":
         has_people = result.person_ids or result.interpretation.unlisted
         if has_people and result.search.sort == "newest" and result.response.total > 1:
             print_message("note: Newest first. Use --sort relevance to see the person's own news first.")
-        print_results(result, clock, names, reasons, outlets, later)
+        print_results(result, clock, names, reasons, outlets, caveats=caveats)
         return
     if output_format == "json":
         print_lines([jsonlines.dump(_result_to_json(result, reasons))])

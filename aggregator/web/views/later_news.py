@@ -1,14 +1,27 @@
-"""Finds the second lines of a page about a long period: later headlines, and denials."""
+"""Gives the cards and lines of a long period their caveats, which may come from other events."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 
-from aggregator.clusters.shown_labels import PLAIN_HEADING
-from aggregator.ranking.past.outcomes import find_later_headlines, invites_denial
+from aggregator.ranking.caveat_reading import read_caveats_by_id
+from aggregator.ranking.past.outcomes import find_later_headlines
 from aggregator.service.context import AppContext
 from aggregator.web.views.cards import EventCard
 from aggregator.web.views.lines import EventLine, OutletLink, link_story
-from aggregator.web.views.quotations import QuotedEvidence
+
+
+def add_past_caveats(
+    context: AppContext, cards: Sequence[EventCard], lines: Collection[EventLine], hidden: Collection[str]
+) -> tuple[tuple[EventCard, ...], dict[str, EventLine]]:
+    """Return the cards, and the lines by event id, with the caveats of a long period. hidden: sites."""
+    ids = [card.story.id for card in cards] + [line.lead.story for line in lines]
+    caveats = read_caveats_by_id(context.index, ids, hidden, is_past=True)
+    past_cards = tuple(replace(card, caveats=caveats[card.story.id]) for card in cards)
+    past_lines = {line.id: replace(line, caveats=caveats[line.lead.story]) for line in lines}
+    return past_cards, past_lines
+
+
+# Only programs of earlier releases call the following functions.
 
 
 def link_later_headlines(context: AppContext, ids: Iterable[str], hidden: Collection[str]) -> dict[str, OutletLink]:
@@ -19,19 +32,12 @@ def link_later_headlines(context: AppContext, ids: Iterable[str], hidden: Collec
 
 
 def soften_card(context: AppContext, card: EventCard) -> EventCard:
-    """Return the card with a plain heading for a denial that may concern only a detail. See `invites_denial`."""
-    return replace(card, evidence=_soften(context, card.evidence, card.story.id))
+    """Like `add_past_caveats`, for one card."""
+    cards, _ = add_past_caveats(context, [card], (), ())
+    return cards[0]
 
 
 def soften_line(context: AppContext, line: EventLine) -> EventLine:
-    """Like `soften_card`, for a line."""
-    return replace(line, denial=_soften(context, line.denial, line.lead.story))
-
-
-def _soften(context: AppContext, quoted: QuotedEvidence | None, story_id: str) -> QuotedEvidence | None:
-    if quoted is None or not quoted.is_red or quoted.story == story_id:
-        return quoted
-    (shown,) = context.index.get([story_id])
-    if shown and invites_denial(shown):
-        return quoted
-    return replace(quoted, shown_heading=PLAIN_HEADING, is_red=False)
+    """Like `add_past_caveats`, for one line."""
+    _, lines = add_past_caveats(context, (), [line], ())
+    return lines[line.id]

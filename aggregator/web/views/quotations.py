@@ -9,6 +9,7 @@ from aggregator.clusters.shown_labels import show_label
 from aggregator.index import Search
 from aggregator.model import EVIDENCE_HEADINGS, Citation, EvidenceLabel, Story
 from aggregator.query.nodes import Exact, all_of, any_of
+from aggregator.ranking.caveat_reading import MAX_DENIALS
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
@@ -17,7 +18,6 @@ from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import clean_sentence
 
 COMPARED_CHARS = 60
-MAX_DENIALS = 100  # the newest that are read for one page of events
 FILTER_OF_LABEL: Mapping[EvidenceLabel, ClaimFilter] = {
     "denial": "denied",
     "allegation": "allegation",
@@ -57,10 +57,13 @@ class QuotedEvidence:
 
     def repeats(self, excerpt: str) -> bool:
         """Whether an excerpt, which may be cut short, starts like the sentence, and the pages show that."""
-        if self.shown_heading is None:
-            return False
-        start = excerpt.removesuffix(" …")[:COMPARED_CHARS]
-        return self.sentence.startswith(start) or excerpt.startswith(self.sentence)
+        return self.shown_heading is not None and starts_alike(self.sentence, excerpt)
+
+
+def starts_alike(sentence: str, excerpt: str) -> bool:
+    """Whether an excerpt, which may be cut short, starts like a sentence."""
+    start = excerpt.removesuffix(" …")[:COMPARED_CHARS]
+    return sentence.startswith(start) or excerpt.startswith(sentence)
 
 
 def quote_citation(context: AppContext, citation: Citation) -> QuotedEvidence:
@@ -79,6 +82,12 @@ def quote_citation(context: AppContext, citation: Citation) -> QuotedEvidence:
         shown_heading=shown.heading if shown else None,
         is_red=shown is not None and shown.is_red,
     )
+
+
+def quote_denial(context: AppContext, shown: Story, stories: Iterable[Story]) -> QuotedEvidence | None:
+    """The denial of a headline among the stories of its event, in the form that programs get."""
+    denial = denial_of(shown, stories)
+    return quote_citation(context, denial) if denial else None
 
 
 def quote_story(context: AppContext, story: StorySummary) -> QuotedEvidence | None:
@@ -103,7 +112,7 @@ def quote_story(context: AppContext, story: StorySummary) -> QuotedEvidence | No
 def latest_denials(
     context: AppContext, clusters: Collection[str], shown: Iterable[Story | None] = ()
 ) -> dict[str, QuotedEvidence]:
-    """The latest denial of each of these clusters that has one, by cluster id.
+    """The latest denial of each of these clusters that has one, by cluster id. Only programs of earlier releases ask.
 
     shown: the stories that stand for the clusters. Only a denial of what their headlines claim counts.
     """

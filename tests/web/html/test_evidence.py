@@ -129,7 +129,16 @@ def test_the_digest_may_leave_rumours_out(index: Index) -> None:
 
 def test_a_page_explains_the_labels(client: TestClient) -> None:
     labels = [get_text(label) for label in get_page(client, "/words").cssselect("main li b")]
-    assert labels == ["Unnamed source", "Reportedly", "Denial reported", "Also reported", "On the record", "Allegation"]
+    assert labels == [
+        "Unnamed source",
+        "Reportedly",
+        "Denial reported",
+        "Also reported",
+        "On the record",
+        "Allegation",
+        "Later headline",
+        "Latest",
+    ]
 
 
 def test_a_quotation_leaves_out_the_dateline(index: Index) -> None:

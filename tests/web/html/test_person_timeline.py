@@ -59,9 +59,9 @@ def test_a_year_has_the_news_in_order_without_reviews_and_round_ups(year):
     ]
 
 
-def test_a_line_has_the_day_of_its_story_and_counts_the_whole_event(year):
+def test_a_line_has_the_day_of_its_story_and_links_to_the_whole_event(year):
     (line,) = read_lines(get_page(year, f"{HERS}?since=2025-03-16&until=2025-03-31")).values()
-    assert get_text(line).startswith(f"17 March {HER} keeps the piano in her divorce outlet0 · 30 outlets covered")
+    assert get_text(line).startswith(f"17 March {HER} keeps the piano in her divorce outlet0 · Related stories")
     assert line.cssselect("a.ours")[0].get("href") == f"/clusters/{story_id(DIVORCE)}"
 
 
@@ -76,8 +76,9 @@ def test_a_month_has_the_outcome_that_came_after_it(year):
 
 
 def test_a_legal_line_leads_to_later_legal_news(year):
-    line = read_lines(get_page(year, f"{HIS}?since=2025-05&until=2025-05"))[CHARGE]
-    assert DROPPED in list_headlines(follow(year, line, "Later legal news"))
+    page = get_page(year, f"{HIS}?since=2025-05&until=2025-05")
+    assert get_text(page).count("Later legal news") == 1
+    assert DROPPED in list_headlines(follow(year, page, "Later legal news"))
 
 
 def test_a_cancellation_stands_beneath_its_line(year):
@@ -154,7 +155,7 @@ def test_a_busy_year_has_its_largest_events(index):
 def test_an_accusation_without_the_topic_leads_to_later_legal_news(index):
     title = f"{HIM} behaviour was an open secret, says accuser"
     page = get_page(store(index, make_event("2025-03-01", title, 3)), f"{HIS}?{YEAR}")
-    assert "Later legal news" in get_text(read_lines(page)[title])
+    assert "Later legal news" in get_text(page)
 
 
 def test_a_report_keeps_the_main_events_that_its_timeline_lacks(index):

@@ -1,0 +1,109 @@
+"""Reads the stories that `find_caveats` needs, for views that don't have whole events."""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+
+from aggregator.index.base import Index, Search
+from aggregator.model import Story
+from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of, match_ids
+from aggregator.ranking.caveats import Caveats, find_caveats
+from aggregator.ranking.events import NOT_WITHDRAWN, group_by_event
+from aggregator.ranking.past.outcomes import AftermathReader, match_outcome_words
+from aggregator.ranking.past.reading import in_order, run_searches
+
+MAX_DENIALS = 100  # the newest that are read for one page of events
+MAX_LATER_STORIES = 60  # the same for later stories, and for those that have the words of an outcome
+MIN_EVENT_STORIES = 6  # of each kind, for an event that others have crowded out
+MAX_EVENTS = 50  # in one search, because a server limits the clauses of a query
+
+
+def read_caveats(
+    index: Index, shown: Sequence[Story], hidden: Collection[str] = (), *, is_past: bool = False
+) -> dict[str, Caveats]:
+    """Return the caveats of these headlines by story id. The arguments are those of `find_caveats`."""
+    if is_past:
+        return read_past_caveats(AftermathReader(index, hidden), shown)
+    events = read_follow_ups(index, shown)
+    return {story.id: find_caveats(story, events.get(story.event_id, ()), hidden) for story in shown}
+
+
+def read_caveats_by_id(
+    index: Index, ids: Iterable[str], hidden: Collection[str] = (), *, is_past: bool = False
+) -> dict[str, Caveats]:
+    """Like `read_caveats`, for the stories with these ids. One that is no longer stored has no caveats."""
+    ids = list(dict.fromkeys(ids))
+    if not ids:
+        return {}
+    stories = index.get(ids)
+    caveats = read_caveats(index, list(filter(None, stories)), hidden, is_past=is_past)
+    return {id: caveats[story.id] if story else Caveats() for id, story in zip(ids, stories, strict=True)}
+
+
+def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[str, Caveats]:
+    """Like `read_caveats` for a long period, in which outcomes and their denials may be in other events."""
+    outcomes = {id: aftermath.overtaking for id, aftermath in reader.judge(shown).items() if aftermath.overtaking}
+    headlines = [*shown, *outcomes.values()]
+    candidates = reader.read(headlines)
+    denials = _search_events(reader.index, headlines, only_denials=True)
+    caveats = {}
+    for story in shown:
+        stories: list[Story] = []
+        for headline in filter(None, (story, outcomes.get(story.id))):
+            stories += candidates[headline.id]
+            stories += denials.get(headline.event_id, ())
+        caveats[story.id] = find_caveats(story, stories, reader.hidden, is_past=True)
+    return caveats
+
+
+def read_follow_ups(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
+    """Return the denials, the possible outcomes and the latest stories of these stories' events, by event id.
+
+    They are in order of publication. This takes one request, and a second if busy events crowd out the others.
+    """
+    return _search_events(index, shown, only_denials=False)
+
+
+def _search_events(index: Index, shown: Sequence[Story], *, only_denials: bool) -> dict[str, list[Story]]:
+    firsts = {story.event_id: story for story in sorted(shown, key=lambda story: story.time, reverse=True)}
+    if not firsts:
+        return {}
+    searches = [_search_denials] if only_denials else [_search_denials, _search_outcomes, _search_later]
+    leads = list(firsts.values())
+    batches = [leads[start : start + MAX_EVENTS] for start in range(0, len(leads), MAX_EVENTS)]
+    plans = [(build, batch) for batch in batches for build in searches]
+    shared = [build(batch) for build, batch in plans]
+
+    stories: list[Story] = []
+    repeats: list[Search] = []
+    for (build, batch), search, results in zip(plans, shared, run_searches(index, shared), strict=True):
+        stories += results
+        if len(results) == search.limit:
+            repeats += [replace(build([lead]), limit=MIN_EVENT_STORIES) for lead in _find_crowded_out(batch, results)]
+    for results in run_searches(index, repeats):
+        stories += results
+    return group_by_event(in_order(stories))
+
+
+def _find_crowded_out(leads: Sequence[Story], results: Sequence[Story]) -> list[Story]:
+    counts = Counter(story.event_id for story in results)
+    return [lead for lead in leads if counts[lead.event_id] < MIN_EVENT_STORIES]
+
+
+def _search_denials(leads: Sequence[Story]) -> Search:
+    query = all_of(_match_events(leads), Exact("is", "denied"))
+    return Search(query, "newest", MAX_DENIALS, deduplicated=False)
+
+
+def _search_outcomes(leads: Sequence[Story]) -> Search:
+    """Later tributes may outnumber an outcome, and one from before the lead shows that a later one is not new."""
+    return Search(all_of(_match_events(leads), match_outcome_words()), "newest", MAX_LATER_STORIES, deduplicated=False)
+
+
+def _search_later(leads: Sequence[Story]) -> Search:
+    later = any_of(all_of(Exact("cluster", lead.event_id), Between(lead.time, None)) for lead in leads)
+    return Search(all_of(later, Not(match_ids(lead.id for lead in leads))), "newest", MAX_LATER_STORIES)
+
+
+def _match_events(leads: Sequence[Story]) -> Node:
+    return all_of(any_of(Exact("cluster", lead.event_id) for lead in leads), NOT_WITHDRAWN)

@@ -1,0 +1,120 @@
+"""No view shows a headline without its label, its denial or what took it back. A new view is one line of VIEWS."""
+
+from contextlib import closing
+from io import BytesIO
+
+import pytest
+import time_machine
+from openpyxl import load_workbook
+
+import aggregator
+from aggregator.claims.stage import label_claim
+from aggregator.index import open_index
+from aggregator.programs.assistants import AssistantTools
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.cli import CliRunner
+from tests.support.past_year import OTHERS, make_event, store, story_id
+from tests.support.stories import make_named_person
+from tests.support.web import NOW, get_page, get_text
+
+YESTERDAY, TODAY, MONTH_AGO = "2026-11-19", "2026-11-20", "2026-10-19"
+DAY, MONTH = f"since={YESTERDAY}&until={YESTERDAY}", f"since={MONTH_AGO}&until={YESTERDAY}"
+DAY_OPTIONS, MONTH_OPTIONS = f"--since {YESTERDAY} --until {YESTERDAY}", f"--since {MONTH_AGO} --until {YESTERDAY}"
+INSIDER = "“They wanted to elope before the winter,” an insider told the paper."
+# Yesterday's headline and today's. Without a second one, the first rests on an insider.
+SITUATIONS = {
+    OTHERS[0]: ("elopes on a ferry", ""),
+    OTHERS[9]: ("fired from harbour drama", "denies being fired from harbour drama"),
+    OTHERS[18]: ("dies at 61 in boat accident", "is alive after boat accident"),
+    OTHERS[27]: ("arrested after nightclub fight", "released without charge after nightclub fight"),
+    OTHERS[36]: ("announces winter island tour", "cancels winter island tour"),
+}
+VIEWS = [
+    ("page", f"/?day={YESTERDAY}&celebrity={{person}}"),
+    ("page", f"/?{MONTH}&celebrity={{person}}"),
+    ("page", f"/search?celebrity={{person}}&{DAY}"),
+    ("page", f"/search?celebrity={{person}}&{DAY}&sort=oldest"),
+    ("page", f"/search?celebrity={{person}}&{MONTH}"),
+    ("page", f"/celebrities?{DAY}"),
+    ("page", f"/celebrities?{MONTH}"),
+    ("page", "/celebrities/{person}"),
+    ("page", f"/celebrities/{{person}}?{MONTH}"),
+    ("page", "/clusters/{story}"),
+    ("page", "/stories/{story}"),
+    ("page", "/threads/{thread}"),
+    ("page", f"/report?celebrity={{person}}&{DAY}"),
+    ("page", f"/report?celebrity={{person}}&{MONTH}"),
+    ("page", f"/digests/{YESTERDAY}"),
+    ("sheet", f"Events /report.xlsx?celebrity={{person}}&{DAY}"),
+    ("sheet", f"Timeline /report.xlsx?celebrity={{person}}&{MONTH}"),
+    ("command", f"search cluster:{{story}} {DAY_OPTIONS}"),
+    ("command", f"search {DAY_OPTIONS}"),
+    ("command", f"search {MONTH_OPTIONS} --sort top"),
+    ("command", f"clusters list {DAY_OPTIONS}"),
+    ("command", f"clusters list {MONTH_OPTIONS} --sort top"),
+    ("command", "clusters show {story}"),
+    ("command", "threads show {thread}"),
+    *(("command", f"report {{person}} {DAY_OPTIONS} --format {form}") for form in ("text", "html", "json")),
+    *(("command", f"report {{person}} {MONTH_OPTIONS} --format {form}") for form in ("text", "html", "json")),
+    ("tool", "event {story}"),
+    ("tool", "thread {thread}"),
+]
+
+
+def make_stories():
+    for name, (claim, later) in SITUATIONS.items():
+        title = f"{name} {claim}"
+        fields = {"is_history": False, "thread": story_id(title)[:12], "fetched": NOW.now, "first_seen": NOW.now}
+        yield from make_event(YESTERDAY, title, 3, body="" if later else INSIDER, **fields)
+        if later:
+            yield from make_event(TODAY, f"{name} {later}", event=title, site="latecomer", **fields)
+
+
+class Views:
+    """Gives the text of each kind of view."""
+
+    def __init__(self, client, address):
+        self.client, self.address = client, address
+
+    def page(self, path):
+        return get_text(get_page(self.client, path).cssselect("main")[0])
+
+    def sheet(self, request):
+        name, path = request.split()
+        return str(list(load_workbook(BytesIO(self.client.get(path).content))[name].values))
+
+    def command(self, line):
+        with pytest.MonkeyPatch.context() as patch, time_machine.travel(NOW.now):
+            patch.setenv("AGGREGATOR_INDEX", self.address)
+            return " ".join(CliRunner(patch)(*line.split()).stdout.split())
+
+    def tool(self, request):
+        name, id = request.split()
+        with aggregator.open(self.address) as news:
+            return str(getattr(AssistantTools(news), name)(id))
+
+
+@pytest.fixture(scope="module", params=BACKENDS)
+def views(request, tmp_path_factory):
+    with temporary_index(request, tmp_path_factory.mktemp("caveats")) as address, closing(open_index(address)) as index:
+        yield Views(store(index, list(map(label_claim, make_stories()))), address)
+
+
+@pytest.fixture(scope="module")
+def people_file(tmp_path_factory):
+    path = tmp_path_factory.mktemp("people") / "people.toml"
+    path.write_text("".join(f'[[person]]\nname = "{name}"\n' for name in SITUATIONS))
+    return path
+
+
+@pytest.mark.parametrize(("kind", "view"), VIEWS)
+def test_a_view_has_the_caveat_of_each_headline(views, kind, view, people_file, monkeypatch):
+    monkeypatch.setenv("AGGREGATOR_PEOPLE_FILE", str(people_file))
+    for name, (claim, later) in SITUATIONS.items():
+        id = story_id(f"{name} {claim}")
+        text = getattr(views, kind)(view.format(person=make_named_person(name).id, story=id, thread=id[:12]))
+        assert (f"{name} {later}" if later else "Unnamed source") in text
+
+
+def test_a_death_that_was_taken_back_is_no_recent_report(views):
+    assert "Recent report" not in views.page(f"/celebrities/{make_named_person(OTHERS[18]).id}")
