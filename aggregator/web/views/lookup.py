@@ -8,11 +8,12 @@ from aggregator.errors import AggregatorError
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.index import Hit, IndexResponse, Search
 from aggregator.index.base import FacetField
-from aggregator.query.nodes import Exact, Node
+from aggregator.query.nodes import Exact, Node, Or, wanted_values
 from aggregator.search import SearchRequest, SearchResult
+from aggregator.search.untagged import UntaggedHeadlines
 from aggregator.service.context import AppContext
 from aggregator.text.languages import native_name
-from aggregator.web.requests.parameters import ClaimFilter
+from aggregator.web.requests.parameters import ClaimFilter, SearchParams
 from aggregator.web.views.quotations import CLAIM_FILTER_NAMES, canonical_filter
 from aggregator.web.views.schemas import FacetCount, StoryDetail, StoryPage, StorySummary
 from aggregator.web.views.serializers import serialize_hit, serialize_results, serialize_story
@@ -73,6 +74,25 @@ def claim_counts(context: AppContext, result: SearchResult) -> tuple[FacetCount,
     totals = context.index.count_each(result.search, [Exact("is", value) for value in CLAIM_FILTER_NAMES])
     counts = zip(CLAIM_FILTER_NAMES.items(), totals, strict=True)
     return tuple(FacetCount(value, name, total) for (value, name), total in counts if total)
+
+
+def link_untagged(context: AppContext, params: SearchParams, result: SearchResult, untagged: UntaggedHeadlines) -> str:
+    """Return the URL of the same search with a person's untagged headlines in place of the person.
+
+    Words that have the person in a field are left out, so that search may find more.
+    """
+
+    def has_person(query: Node) -> bool:
+        return untagged.id in wanted_values(query, "celebrity", "about")
+
+    def list_others(names: Iterable[str]) -> tuple[str, ...]:
+        return tuple(name for name in names if name.strip() and not has_person(context.name_query(name)))
+
+    words = "" if has_person(result.parsed) else params.q
+    if isinstance(result.parsed, Or) and words:
+        words = f"({words})"
+    query = f"{words} {untagged.query}".strip()
+    return params.url("/search", q=query, celebrity=list_others(params.celebrity), about=list_others(params.about))
 
 
 def display_value(context: AppContext, field: str, value: str) -> str:

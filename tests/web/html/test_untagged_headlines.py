@@ -9,7 +9,9 @@ from tests.support.web import add_stories, get_page, get_text, make_app, make_cl
 TITLE = "Odalys Merrowick wins the village marrow contest"
 
 
-@pytest.mark.parametrize("path", [f"/celebrities/{ODALYS.id}"])
+@pytest.mark.parametrize(
+    "path", [f"/celebrities/{ODALYS.id}", f"/search?celebrity={ODALYS.id}&q=marrow", f"/search?q=about:{ODALYS.id}"]
+)
 def test_a_page_without_stories_links_to_the_untagged_headlines(index, path):
     add_stories(index, [make_story("a", TITLE)])
     client = make_client(make_app(index))
