@@ -118,3 +118,8 @@ def test_a_view_has_the_caveat_of_each_headline(views, kind, view, people_file, 
 
 def test_a_death_that_was_taken_back_is_no_recent_report(views):
     assert "Recent report" not in views.page(f"/celebrities/{make_named_person(OTHERS[18]).id}")
+
+
+def test_the_title_of_the_digest_is_the_only_headline_that_still_stands(views):
+    page = views.client.get(f"/digests/{YESTERDAY}/download?format=html").text
+    assert f"<title>{OTHERS[0]} elopes on a ferry</title>" in page
