@@ -258,7 +258,15 @@ def test_news_at_the_end_of_a_page_is_stored(config):
     assert any(DEATH in story.body for story in list_stored_stories(config))
 
 
-def test_an_edition_that_lags_behind_undoes_no_rewrite(config):
+def test_a_page_that_takes_back_a_death_is_no_copy(config):
+    alive = "Ruben Saltmarsh is alive in hospital after fall on set"
     process_pages(config, make_numbered_post(DIES, DEATH))
-    process_pages(config, copy_page(make_numbered_post(IN_HOSPITAL), 2))
+    process_pages(config, copy_page(make_numbered_post(alive), 2))
+    assert alive in [story.title for story in list_stored_stories(config)]
+
+
+@pytest.mark.parametrize("opening", ["", "Ruben Saltmarsh is being treated by doctors, his family said on Friday."])
+def test_an_edition_that_lags_behind_undoes_no_rewrite(config, opening):
+    process_pages(config, make_numbered_post(DIES, DEATH))
+    process_pages(config, copy_page(make_numbered_post(IN_HOSPITAL, opening), 2))
     assert [story.title for story in list_stored_stories(config)] == [DIES]
