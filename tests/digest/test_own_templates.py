@@ -85,6 +85,13 @@ def test_an_error_names_the_file_and_the_line(tmp_path: Path, source: bytes, err
         render_in(tmp_path, "markdown")
 
 
+def test_a_template_whose_open_comment_hides_the_news_is_broken(tmp_path: Path) -> None:
+    source = '{% extends "!digest.html.jinja" %}{% block header %}<!-- logo ->{% endblock %}'
+    write_template(tmp_path, "html").write_text(source)
+    with pytest.raises(BadTemplate, match="hides the news"):
+        render_in(tmp_path, "html")
+
+
 def test_a_dead_link_is_a_broken_template(tmp_path: Path) -> None:
     write_template(tmp_path, "html").with_name("digest.txt.jinja").symlink_to("gone")
     with pytest.raises(BadTemplate, match="cannot be read"):

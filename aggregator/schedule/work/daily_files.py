@@ -45,11 +45,19 @@ class DailyFiles:
             if day in new_days:
                 edition = self._digests.get_digest(day, None).edition
                 self._states[file_name(edition, "html")] = DUE
+                self._warn_of_previews(edition, forms)
                 self._write_formats(edition, self._find_due(edition, forms))
             elif (stored := self._store.load(day)) and (due := self._find_due(stored.edition, forms)):
                 edition = self._digests.get_digest(day, None, retry_empty=False).edition
                 self._write_formats(apply_takedowns(self._digests.index, edition), due)
         self._save_states(days)
+
+    def _warn_of_previews(self, edition: Edition, forms: Sequence[Format]) -> None:
+        for form in forms:
+            name = file_name(edition, form)
+            if name not in self._states and (self._store.folder / name).exists() and not edition.is_empty:
+                command = f"aggregator digest --date {edition.day} --format {form}"
+                log.warning("%s is older than its digest, and may lack news; replace it with `%s`", name, command)
 
     def _find_due(self, edition: Edition, forms: Sequence[Format]) -> list[Format]:
         return [form for form in forms if self._is_due(edition, file_name(edition, form))]

@@ -145,3 +145,14 @@ def test_a_failed_attempt_to_send_again_does_not_use_up_a_late_story(desk: Subsc
     template.unlink()
     run_job(desk, 1)
     assert desk.messages("digest")[-1]["digest"]["events"][0]["lead"]["title"] == PIER.title
+
+
+def test_the_log_names_a_preview_that_is_not_replaced(desk: Subscriber, tmp_path: Path, caplog) -> None:
+    write_template(tmp_path, "markdown")
+    desk.index.put([QUAY])
+    preview = friday_file(desk, "md")
+    preview.parent.mkdir(exist_ok=True)
+    preview.write_text("mine", "utf-8")
+    run_job(desk)
+    assert preview.read_text("utf-8") == "mine"
+    assert f"{preview.name} is older than its digest" in caplog.text
