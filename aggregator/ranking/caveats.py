@@ -15,7 +15,7 @@ from aggregator.model import EvidenceLabel, Story
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_development, is_denial, is_reversal, reverses
 from aggregator.ranking.member import Member
-from aggregator.ranking.overtaking import ends_case, undoes
+from aggregator.ranking.overtaking import confirms_grave_news, ends_case, undoes
 from aggregator.ranking.past.outcomes import denies_in_headline, invites_denial, judge_aftermath
 from aggregator.ranking.past.reading import in_order
 from aggregator.ranking.wording import has_wording
@@ -140,7 +140,10 @@ def find_caveats(
         if latest and not _repeats_denial(latest, shown, denial):
             quotes.append(_quote_headline(latest, "latest", LATEST_HEADING))
 
-    is_taken_back = outcome is not None and undoes(outcome, shown) and not has_wording(outcome.title, "settlement")
+    is_taken_back = outcome is not None and _takes_back(outcome, shown)
+    if outcome and is_taken_back and (confirmation := _find_confirmation(shown, outcome, reports, hidden)):
+        quotes.append(_quote_headline(confirmation, "outcome", OUTCOME_HEADING))
+        is_taken_back = False
     return Caveats(tuple(story_marks(shown)), _without_repeats(quotes), is_taken_back)
 
 
@@ -158,7 +161,7 @@ def format_caveat(caveat: Caveat, when: str) -> str:
 def _find_denial(shown: Story, stories: Sequence[Story], hidden: Collection[str], *, is_past: bool) -> Caveat | None:
     denials = [story for story in stories if story.event_id == shown.event_id and is_denial(story)]
     if is_past:
-        denials = [story for story in denials if story.id == shown.id or _may_answer(story, shown)]
+        denials = [story for story in denials if _is_reply(story, shown) or _may_answer(story, shown)]
     visible = [story for story in denials if story.site not in hidden]
     citation = denial_of(shown, visible) or denial_of(shown, denials)
     if citation is None:
@@ -168,6 +171,12 @@ def _find_denial(shown: Story, stories: Sequence[Story], hidden: Collection[str]
     if denial and is_past and not denial.is_own and not invites_denial(shown):
         return _soften(denial)
     return denial
+
+
+def _is_reply(denial: Story, shown: Story) -> bool:
+    """Return whether a denial is the story's own, or is the news of a later headline."""
+    is_news = has_wording(denial.title, "denial") and not is_denial(shown)
+    return denial.id == shown.id or (is_news and denial.time > shown.time)
 
 
 def _may_answer(denial: Story, shown: Story) -> bool:
@@ -190,6 +199,23 @@ def _find_answer(outcome: Story, reports: Sequence[Story], hidden: Collection[st
     sequel = judge_aftermath(outcome, later, hidden).overtaking
     if sequel and (denies_in_headline(sequel, outcome) or undoes(sequel, outcome)):
         return _quote_headline(sequel, "outcome", OUTCOME_HEADING)
+    return None
+
+
+def _takes_back(outcome: Story, shown: Story) -> bool:
+    is_still_true = has_wording(outcome.title, "settlement") or has_wording(outcome.title, "detail of a death")
+    return not is_still_true and undoes(outcome, shown)
+
+
+def _find_confirmation(shown: Story, outcome: Story, reports: Sequence[Story], hidden: Collection[str]) -> Story | None:
+    """Return the story that reports a death or a charge after all, unless that too has been taken back since."""
+    event_ids = (shown.event_id, outcome.event_id)
+    later = [story for story in reports if story.time > outcome.time and story.event_id in event_ids]
+    for story in reversed(later):
+        if undoes(story, shown):
+            return None
+        if story.site not in hidden and confirms_grave_news(story, shown):
+            return story
     return None
 
 

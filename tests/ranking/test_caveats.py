@@ -34,6 +34,8 @@ def read_lines(index, first, *later, is_past=False, hidden=()):
     ("first", "later", "is_outcome"),
     [
         (DEATH, ALIVE, True),
+        (DEATH, f"{HIM} alive after boat accident", True),
+        (DEATH, f"Last person to see {HIM} alive speaks out", False),
         (DEATH, f"{HIM} assures fans he's 'alive and well'", True),
         (DEATH, f"{HIM} victim of death hoax", True),
         (DEATH, f"{HIM}'s widow keeps his memory alive", False),
@@ -50,6 +52,8 @@ def read_lines(index, first, *later, is_past=False, hidden=()):
         (ARREST, f"{HIM}'s brother released without charge over nightclub fight", False),
         (DATING, f"{HIM} and {OTHERS[0]} are engaged", False),
         (DATING, ENGAGED, True),
+        (ENGAGED, f"{HER} calls off engagement", True),
+        (ENGAGED, f"{HER} calls off engagement after {OTHERS[0]} affair", True),
         (DIVORCE, f"{HER} finalizes her divorce", True),
         (f"{HER} files for divorce", f"{HER} settles divorce with {HIM}", True),
     ],
@@ -111,3 +115,13 @@ def test_a_busy_event_crowds_out_neither_its_own_outcome_nor_that_of_another(ind
     index.refresh()
     caveats = read_caveats_by_id(index, [story_id(DEATH), story_id(DATING)])
     assert [quote.text for found in caveats.values() for quote in found.quotes] == [ALIVE, ENGAGED]
+
+
+@pytest.mark.parametrize(("last", "is_shown"), [(f"{HIM} dies at 61, family confirms", True), (f"{HIM} dies", False)])
+def test_a_confirmation_follows_what_took_a_death_back_but_a_late_repeat_does_not(index, last, is_shown):
+    assert [text for _, text in read_lines(index, DEATH, ALIVE, last)] == [ALIVE, *[last] * is_shown]
+
+
+def test_a_story_without_a_language_is_taken_back_too(index):
+    stories = [*make_event("2025-03-01", DEATH, language=None), *make_event("2025-03-02", ALIVE, event=DEATH)]
+    assert read(index, stories, DEATH).is_taken_back

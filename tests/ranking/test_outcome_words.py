@@ -21,7 +21,7 @@ EXAMPLES = {
     ],
     "win": ["cleared of", "not liable", "jury sides with", "beats lawsuit", "wins bid to dismiss charges"],
     "rescue": ["found safe"],
-    "survival": ["she is alive", "death hoax", "death rumours are false"],
+    "survival": ["she is alive", "person0 alive and well", "death hoax", "death rumours are false"],
     "no charge": ["freed without charge", "won't be charged", "will not face charges", "no charges"],
 }
 
