@@ -2,6 +2,7 @@
 
 import sys
 import tomllib
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
@@ -51,6 +52,11 @@ class Results:
             print("Missed floors:", *failures, sep="\n")
         print(f"{summary}: {measured - len(failures)} met, {len(failures)} missed.")
         sys.exit(bool(failures))
+
+
+def format_spread(values: Sequence[float]) -> str:
+    """Return the median of several runs, with their range in brackets."""
+    return f"{median(values):,.2f} ({min(values):,.2f} to {max(values):,.2f})"
 
 
 def median_unit_s() -> float:

@@ -157,7 +157,12 @@ def _take_snapshot(address: str) -> float:
 
 
 def measure(
-    results: Results, backend: str, addresses: Mapping[int, str], parts: Sequence[str], arrivals: Arrivals
+    results: Results,
+    backend: str,
+    addresses: Mapping[int, str],
+    parts: Sequence[str],
+    arrivals: Arrivals,
+    runs: int = 1,
 ) -> None:
     """Run the chosen parts on the indexes of one backend. Those that add stories come last."""
     table = SizeTable(results, backend)
@@ -174,8 +179,11 @@ def measure(
     writing = wait, benchmark.write, year.crawl, year.watches, year.backfill
     for part, run in zip(PARTS, (*reading, *writing), strict=True):
         if part in parts:
-            run()
+            for _ in range(runs):
+                run()
             print(f"  the load after the part {part} is {os.getloadavg()[0]:.1f}", flush=True)
+    if runs > 1:
+        table.print_medians()
     print(f"  this machine counts to a million in {1000 * median_unit_s():.0f} ms")
 
 
@@ -186,6 +194,7 @@ def main() -> None:
     parser.add_argument("--backend", choices=BACKENDS, action="append")
     parser.add_argument("--part", choices=("fill", *PARTS), action="append")
     parser.add_argument("--keep", type=Path, metavar="DIR")
+    parser.add_argument("--runs", type=int, default=1, help="of each part; the floors apply to their medians")
     parser.add_argument("--interval", type=float, default=Arrivals().interval_s, help="seconds between new stories")
     parser.add_argument("--seconds", type=float, default=Arrivals().duration_s, help="the duration of the part `wait`")
     parser.add_argument(
@@ -193,8 +202,8 @@ def main() -> None:
     )
     parser.add_argument("--pause", type=float, default=Arrivals().mean_pause_s, help="mean seconds between requests")
     options = parser.parse_args()
-    if min(options.interval, options.seconds, options.pause) <= 0 or options.requests < 2:
-        parser.error("--interval, --seconds and --pause must be above 0, and --requests at least 2")
+    if min(options.interval, options.seconds, options.pause, options.runs) <= 0 or options.requests < 2:
+        parser.error("--interval, --seconds, --pause and --runs must be above 0, and --requests at least 2")
     arrivals = Arrivals(options.interval, options.seconds, options.requests, options.pause)
     results = Results()
     with ExitStack() as stack:
@@ -211,7 +220,7 @@ def main() -> None:
             by_backend[backend] = {size: f"{prefix}{size}" for size in sorted(options.sizes)}
         fill_indexes({address: size for addresses in by_backend.values() for size, address in addresses.items()})
         for backend, addresses in by_backend.items():
-            measure(results, backend, addresses, options.part or PARTS, arrivals)
+            measure(results, backend, addresses, options.part or PARTS, arrivals, options.runs)
     if options.part != ["fill"]:
         results.check_floors("scale")
 

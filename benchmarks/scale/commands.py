@@ -72,10 +72,11 @@ class FurtherSite:
                 yield elapsed_s
 
     def backfill(self) -> ResourceUsage:
-        """Fetch the site's own reports on the events of the last days of history."""
+        """Fetch the site's own reports on the events of the last days of history. A further call adds others."""
         step = STORIES_PER_DAY // BACKFILL_PAGES_PER_DAY
-        numbers = range(FIRST_LIVE_STORY - step * BACKFILL_PAGES, FIRST_LIVE_STORY, step)
-        for story in self._news.retell(numbers, self.name):
+        earlier_calls = len(self._site.posts) // BACKFILL_PAGES
+        numbers = range(FIRST_LIVE_STORY - step * BACKFILL_PAGES + earlier_calls, FIRST_LIVE_STORY, step)
+        for story in self._news.retell(numbers, f"{self.name} {earlier_calls}"):
             self._publish(story)
         self._project.add_site(self.name, sitemaps=(self._site.put_sitemap("/sitemap.xml", self._site.posts),))
         return self.run("crawl", "--since", "2000-01-01", "--format", "json", expected=f'"new": {BACKFILL_PAGES},')

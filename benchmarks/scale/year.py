@@ -94,13 +94,19 @@ class YearBenchmark:
         self._report("check of watches", "ms", [median(times) for times in zip(*turns, strict=True)])
 
     def backfill(self) -> None:
-        """Time a further site's backfill into an empty index and into the largest, and then its takedown."""
+        """Time a further site's backfill into an empty index and into the largest, and then its takedown.
+
+        A second backfill of the same days finds their weeks in the window file, so it lacks the cost that comes once.
+        """
         with ExitStack() as stack:
             empty = FurtherSite(self._create_empty_index(stack), stack).backfill()
             site = FurtherSite(self._largest, stack)
             full = site.backfill()
+            second = site.backfill()
             page_ms = [1000 * usage.wall_s / BACKFILL_PAGES for usage in (empty, full)]
             self._report("backfilled page, empty and full", "ms", page_ms)
+            self._report("backfill, cost that comes once", "s", [full.wall_s - second.wall_s])
+            self._report("backfill, cost of each page", "ms", [1000 * second.wall_s / BACKFILL_PAGES])
             self._report("backfill, peak memory", "MiB", [full.peak_bytes / MIB])
             self._report("health", "s", [site.run("health", expected="are healthy|cause +opened").wall_s])
             self._report("forget URL", "s", [site.forget_story().wall_s])

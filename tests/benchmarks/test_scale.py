@@ -3,9 +3,11 @@ from datetime import date
 
 import pytest
 
+from benchmarks.results import Results
 from benchmarks.scale.news import PLANTED_EVENT, STAR_DAY, YEAR_STORIES, YearCorpus, planted_words
 from benchmarks.scale.people import require_headline
 from benchmarks.scale.questions import list_questions
+from benchmarks.scale.report import SizeTable
 
 
 def test_a_page_counts_only_with_a_headline_that_names_the_person() -> None:
@@ -32,3 +34,12 @@ def test_planted_news_is_one_large_event_wherever_a_fill_begins() -> None:
     sizes = Counter(story.cluster for story in stories if word in story.title)
     assert list(sizes.values()) == [PLANTED_EVENT]
     assert list(news.stories(2, 11_510)) == stories[10:12]
+
+
+def test_several_runs_give_their_median_and_range(capsys):
+    table = SizeTable(Results(), "embedded")
+    for times_ms in ([10, 30], [20, 20], [25, 50]):
+        table.report("name", "ms", times_ms)
+    table.print_medians()
+    assert table.results.figures == {"embedded_name": 30, "embedded_name_growth": 2}
+    assert "30.00 (20.00 to 50.00), from 20.00 (10.00 to 25.00), growth 2.00 (1.00 to 3.00)" in capsys.readouterr().out
