@@ -76,7 +76,14 @@ def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: b
     sites = list_site_domains(config) if takedown.is_site else ()
     with show_scans(Console(stderr=True), "looking for its stories and pages", index) as status:
         result = take_down(
-            config, index, takedown, dry_run=dry_run, progress=status.describe, project_sites=sites, track=status.track
+            config,
+            index,
+            takedown,
+            dry_run=dry_run,
+            progress=status.describe,
+            project_sites=sites,
+            track=status.track,
+            on_index_cleaned=_print_index_cleaned,
         )
     counts = {"note": result.notes, "page": result.pages, "digest": result.digests, "alert": result.alerts}
     parts = [pluralize(result.stories, "story", "stories"), *(pluralize(count, noun) for noun, count in counts.items())]
@@ -93,6 +100,12 @@ def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: b
     if result.busy_files:
         names = ", ".join(path.name for path in result.busy_files)
         raise AggregatorError(f"a running crawl still has its pages in {names}; repeat this when the crawl has ended")
+
+
+def _print_index_cleaned(stories: int) -> None:
+    if stories:
+        print_message(f"{pluralize(stories, 'story has', 'stories have')} left the index")
+    print_message("now cleaning alerts, digests and the archive, which can take long; if you interrupt this, repeat it")
 
 
 def _print_spared(counts_by_site: Mapping[str, int]) -> None:

@@ -2,9 +2,11 @@
 
 import re
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from aggregator.errors import ArchiveFull
 from tests.support.cli import CliRunner
 
 URL = "https://www.quaystreet.example/celebrity/bakery/amp?utm_source=mail"
@@ -23,6 +25,15 @@ def test_a_story_is_deleted_by_a_variant_of_its_url(run: CliRunner, populated_di
     assert list_stored_slugs(run) == {"copy", "divorce", "undated", "hostile"}
     (line,) = run("forget", "--list").stdout.splitlines()
     assert "quaystreet.example/celebrity/bakery  asked to" in line
+
+
+def test_the_removal_from_the_index_is_reported_before_the_archive_is_read(
+    run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert "left the index" not in run("forget", URL, "--dry-run").stderr
+    monkeypatch.setattr("aggregator.archive.runs.walk_files", Mock(side_effect=ArchiveFull("the disk has failed")))
+    assert re.search("(?s)1 story has left the index.*the disk has failed", run("forget", URL, "--yes").stderr)
+    assert "bakery" not in list_stored_slugs(run)
 
 
 def test_a_url_without_a_story_is_reported(run: CliRunner, populated_dir: Path) -> None:
