@@ -4,6 +4,7 @@ import pytest
 
 from aggregator.index.base import ValueBucket
 from aggregator.query.nodes import Everything
+from aggregator.ranking import candidates
 from aggregator.ranking.candidates import ReadingBudget, choose_candidates, estimate_weights, read_stories
 from aggregator.ranking.weight import MAJOR_FACTOR
 from tests.support.headlines import make_tagged_story
@@ -42,3 +43,10 @@ def test_only_the_newest_stories_of_a_large_event_are_read(store):
     index = store(*(make_tagged_story(f"s{at}", "Milo Vance wears a green coat", at, "s0") for at in range(3)))
     stories = read_stories(index, Everything(), [ValueBucket("s0", 3)], ReadingBudget(max_event_stories=2))
     assert [story.id for story in stories] == ["s2", "s1"]
+
+
+def test_one_request_misses_no_story_of_a_small_event(store, monkeypatch):
+    monkeypatch.setattr(candidates, "MAX_CANDIDATE_STORIES", 2)
+    index = store(*(make_tagged_story(id, "Zora Quill sings", 0, "song") for id in "abc"))
+    stories = candidates.read_few_stories(index, Everything(), [ValueBucket("song", 3)], ReadingBudget())
+    assert [story.id for story in stories] == ["a", "b", "c"]

@@ -45,6 +45,7 @@ class PointInTimePool:
         self._latest = _PointInTime("", 0.0, -1)
         self._in_use: dict[str, _PointInTime] = {}
         self._outdated_until_s = -inf
+        self._last_opening_s = -inf
 
     def acquire(self, *, is_optional: bool = False) -> str:
         """Return the id of a point in time that is at most SHARING_WINDOW_S old, and newer than our last refresh.
@@ -61,6 +62,7 @@ class PointInTimePool:
                 latest.users += 1
                 latest.is_optional &= is_optional
                 return latest.id
+            self._last_opening_s = self._clock()
         pit_id = self._server.open_point_in_time(self._index, KEEP_ALIVE_S)
         new = _PointInTime(pit_id, now_s, refresh_count, users=1, is_optional=is_optional)
         with self._lock:
@@ -76,6 +78,10 @@ class PointInTimePool:
         is_recent = self._clock() - latest.opened_s < SHARING_WINDOW_S
         is_current = latest.opened_s > self._outdated_until_s and latest.refresh_count == PointInTimePool.refresh_count
         return latest.users > 0 and is_recent and is_current
+
+    def is_idle(self) -> bool:
+        """Whether no later search can get a point in time from before now, not even one that is still being opened."""
+        return self._clock() - self._last_opening_s >= SHARING_WINDOW_S
 
     def stop_sharing(self) -> None:
         """Give no further search a point in time that was opened before now."""
