@@ -1,10 +1,13 @@
 """Reads the stories that `find_caveats` needs, for views that don't have whole events."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
+from math import inf
 
 from aggregator.index.base import Index, Search
+from aggregator.index.prefetch import prefetching
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of, match_ids
 from aggregator.ranking.caveats import Caveats, find_caveats
@@ -15,6 +18,7 @@ from aggregator.ranking.past.reading import in_order, run_searches
 MAX_DENIALS = 100  # the newest that are read for one page of events
 MAX_LATER_STORIES = 60  # the same for later stories, and for those that have the words of an outcome
 MIN_EVENT_STORIES = 6  # of each kind, for an event that others have crowded out
+MAX_SMALL_EVENT = 6  # stories; reading so few costs less than searching among them
 MAX_EVENTS = 50  # in one search, because a server limits the clauses of a query
 
 
@@ -62,6 +66,24 @@ def read_follow_ups(index: Index, shown: Sequence[Story]) -> dict[str, list[Stor
     They are in order of publication. This takes one request, and a second if busy events crowd out the others.
     """
     return _search_events(index, shown, only_denials=False)
+
+
+def read_counted_events(index: Index, shown: Sequence[Story], sizes: Mapping[str, float]) -> dict[str, list[Story]]:
+    """Like `read_follow_ups`, but small events are read whole. sizes: the number of stories by event id, if known."""
+    small = [story for story in shown if sizes.get(story.event_id, inf) <= MAX_SMALL_EVENT]
+    large = [story for story in shown if sizes.get(story.event_id, inf) > MAX_SMALL_EVENT]
+    read_small = partial(_read_whole_events, index, small)
+    read_large = partial(read_follow_ups, index, large)
+    with prefetching(index, read_small, read_large):
+        return read_small() | read_large()
+
+
+def _read_whole_events(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
+    if not shown:
+        return {}
+    others = all_of(_match_events(shown), Not(match_ids(story.id for story in shown)))
+    hits = index.search(Search(others, "newest", MAX_SMALL_EVENT * len(shown), deduplicated=False)).hits
+    return group_by_event(in_order([*shown, *(hit.story for hit in hits)]))
 
 
 def _search_events(index: Index, shown: Sequence[Story], *, only_denials: bool) -> dict[str, list[Story]]:

@@ -14,6 +14,7 @@ from aggregator.index.takedowns import Takedown
 from aggregator.model import Correction
 from aggregator.operations.takedown.forget import take_down
 from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.views.person_news import find_main_stories
 from tests.support.newsroom import NOON, ODALYS, make_full_story
 from tests.support.stories import make_story, unique_body
 from tests.support.web import NOW, add_stories, get_json, make_app, make_client
@@ -82,3 +83,15 @@ def test_a_request_that_began_before_a_change_caches_nothing_for_later_ones(clie
         return context.cache.get_or_set("count", 60, lambda: count)
 
     assert [client.get("/test/slow/count").json() for _ in range(2)] == [2, 1]
+
+
+@pytest.mark.parametrize("change", [{"removed": NOON}, {"corrections": (Correction("1", "hide"),)}])
+def test_a_cached_main_event_loses_a_withdrawn_headline(index: Index, change: dict) -> None:
+    index.load([replace(LEAD, id=site, site=site, cluster="bakery") for site in ("tattle", "harbourpost")])
+    index.refresh()
+    context = make_app(index).state.reloader.current
+    person = context.person(ODALYS.id)
+    (main,) = find_main_stories(context, person)
+    assert find_main_stories(context, person) == [main]
+    index.load([replace(main, **change)])
+    assert find_main_stories(context, person) == []

@@ -6,7 +6,7 @@ from fastapi import APIRouter, Query
 
 from aggregator.search.explanations import explain_scores
 from aggregator.web.api.responses import documented
-from aggregator.web.requests.dependencies import CurrentContext, StoryId
+from aggregator.web.requests.dependencies import CurrentContext, StoryId, seldom_cached
 from aggregator.web.requests.parameters import ApiSearchParams, SearchParams, run_search
 from aggregator.web.views.lookup import FACETS, facet_counts, load_story
 from aggregator.web.views.schemas import StoryDetail, StoryPage
@@ -21,6 +21,7 @@ class SearchTimelineParams(SearchParams, PeriodParams, extra="forbid"):
 
 
 @router.get("/search", responses=documented("search", 404), summary="Search the stories")
+@seldom_cached
 def search_stories(params: Annotated[ApiSearchParams, Query()], context: CurrentContext) -> StoryPage:
     """A page of stories, by relevance or by date. Paging neither repeats nor skips a story while new ones arrive.
 

@@ -4,13 +4,15 @@ from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
-from itertools import count
+from itertools import count, product
 
 import pytest
+import time_machine
 from elastic_transport import Transport
 
 from aggregator.errors import BadInput
 from aggregator.index import Search, open_index
+from aggregator.index.elastic import point_in_time
 from aggregator.index.prefetch import prefetching
 from aggregator.index.timing import with_timing
 from aggregator.query.nodes import Everything, Words
@@ -21,6 +23,10 @@ from tests.support.web import NOW, add_stories, make_app, make_app_from_context,
 
 pytestmark = pytest.mark.elasticsearch
 TITLE = "Odalys Merrowick opens a bakery"
+SITES = ["tattle", *(f"site{number}" for number in range(12))]
+PERSON_PAGE = f"/celebrities/{ODALYS.id}"
+SEARCH_PAGE = "/search?q=Odalys+Merrowick"
+API_SEARCH = f"/api/v1{SEARCH_PAGE}"
 TOO_MANY_HITS = Search(sort="newest", limit=20_000)
 
 
@@ -44,7 +50,17 @@ def requests(readers, monkeypatch):
         return perform(self, method, target, **options)
 
     monkeypatch.setattr(Transport, "perform_request", record)
+    monkeypatch.setattr(point_in_time, "SHARING_WINDOW_S", 0)  # or the count would depend on the machine's speed
     return endpoints
+
+
+def make_ticking_client(index):
+    clocks = (replace(NOW, now=NOW.now + timedelta(seconds=tick)) for tick in count())
+    context = make_app(index).state.reloader.current
+    context = replace(context, now=partial(next, clocks), site_names={site: site.title() for site in SITES})
+    client = make_client(make_app_from_context(context))
+    client.get("/search?q=ferry")  # loads the names of the outlets
+    return client
 
 
 def read_together(index, *readers):
@@ -100,17 +116,31 @@ def test_the_request_is_timed_and_the_planning_is_not(index):
         assert operations == ["search"]
 
 
-@pytest.mark.parametrize(
-    ("path", "max_requests"), [(f"/celebrities/{ODALYS.id}", 7), ("/api/v1/search?q=Odalys+Merrowick", 8)]
-)
+@pytest.mark.parametrize(("path", "max_requests"), [(PERSON_PAGE, 4), (API_SEARCH, 5), (SEARCH_PAGE, 7)])
+@time_machine.travel(NOW.now)
 def test_a_search_by_celebrity_takes_few_requests_while_the_clock_runs(index, requests, path, max_requests):
-    clocks = (replace(NOW, now=NOW.now + timedelta(seconds=tick)) for tick in count())
-    context = make_app(index).state.reloader.current
-    context = replace(context, now=partial(next, clocks), site_names={"tattle": "The Tattle"})
-    client = make_client(make_app_from_context(context))
+    client = make_ticking_client(index)
     requests.clear()
     assert "opens a bakery" in client.get(path).text
     assert len(requests) <= max_requests
+
+
+@time_machine.travel(NOW.now)
+def test_large_events_take_no_requests_of_their_own(index, requests):
+    stories = []
+    for event, outlet in product(range(6), range(13)):
+        at = NOON - timedelta(days=event, minutes=outlet)
+        story = make_story(f"{event}-{outlet}", TITLE, people=(ODALYS,), published=at, fetched=at, first_seen=at)
+        stories.append(replace(story, cluster=f"event{event}", site=SITES[outlet]))
+    index.load(stories)
+    index.refresh()
+    counts = {}
+    for path in (PERSON_PAGE, API_SEARCH, SEARCH_PAGE):
+        client = make_ticking_client(index)
+        requests.clear()
+        assert "opens a bakery" in client.get(path).text
+        counts[path] = len(requests)
+    assert counts == {PERSON_PAGE: 4, API_SEARCH: 7, SEARCH_PAGE: 9}
 
 
 def test_another_index_gets_its_own_answer(index, readers, elasticsearch):

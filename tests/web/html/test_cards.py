@@ -123,7 +123,7 @@ def test_small_events_share_a_request_for_their_summaries_and_a_large_one_has_it
     with patch.object(index, "search", wraps=index.search) as search:
         cards = story_cards(context, stories)
     assert [card.summary and card.summary.sentence for card in cards] == [sentence.format(event) for event in sizes]
-    assert search.call_count == 5  # the other three find denials, outcomes and later stories
+    assert search.call_count == 6  # the other four find caveats: one in the small events, and three in the large
 
 
 def test_a_passage_that_matches_only_names_gives_way_however_many_people_a_story_has(index: Index) -> None:
