@@ -194,6 +194,8 @@ class StoryState:
 
     def contains(self, name: str) -> bool:
         """Whether the folded name occurs in the title or the body."""
+        if not self.words.issuperset(name.split()):  # much faster than searching a long text
+            return False
         return any(f" {name} " in passage.text.words for passage in self.passages)
 
     def pick_nearest(self, passage: StoryPassage, hit: NameHit, people: Collection[str]) -> str:
