@@ -21,6 +21,7 @@ from aggregator.people.gazetteer.entry import Entry
 from aggregator.people.gazetteer.notation import format_alias, format_link
 from aggregator.people.gazetteer.rows import serialize_entries
 from aggregator.schedule.job import CRAWL
+from aggregator.search.korean_names import list_other_spellings
 from aggregator.store.entries import update_entry
 from aggregator.store.lease import active_leases
 
@@ -132,7 +133,8 @@ def _plan_tasks(subjects: list[str], gazetteer: Gazetteer) -> Iterator[tuple[str
         names = {subject.removeprefix(_NAME) for subject in batch if subject.startswith(_NAME)}
         for person in people:
             if entry := gazetteer.entries.get(person):
-                names.update(alias.text for alias in entry.aliases)
+                for alias in entry.aliases:
+                    names.update((alias.text, *list_other_spellings(alias.text)))
         yield _hash(batch), RetagTask(tuple(people), tuple(sorted(names)))
 
 

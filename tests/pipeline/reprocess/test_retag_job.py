@@ -221,3 +221,12 @@ def test_a_new_version_tags_all_stories_again_once(
     monkeypatch.setattr(retag_queue, "__version__", "99.0.0")
     assert run_queue(index, config).read == 3
     assert run_queue(index, config).read == 0
+
+
+def test_a_new_korean_name_is_found_in_its_other_spellings(index: Index, empty_config: Config) -> None:
+    story = make_full_story("raon", title="Pyo Ra-on opens a bakery", body="", people=())
+    index.put([story])
+    index.refresh()
+    empty_config.people_file.write_text('[[person]]\nname = "Pyo Raon"\noccupations = ["singer"]\n', encoding="utf-8")
+    run_queue(index, empty_config)
+    assert list_tagged_ids(index, "pyo-raon") == [story.id]
