@@ -80,3 +80,8 @@ def test_names_are_in_their_place_and_never_overlap(rng: Random) -> None:
     assert hits
     assert all(text.words[hit.start : hit.end] == hit.name for hit in hits)
     assert all(first.end < second.start for first, second in pairwise(hits))
+
+
+def test_a_listed_name_does_not_lose_its_surname_to_the_following_words() -> None:
+    tagging = Tagger(Gazetteer.of([make_entry("Zora Lee")])).tag("Zora Lee On Shang Dynasty Films", "", "en")
+    assert [mention.text for mention in tagging.mentions] == ["Zora Lee"]
