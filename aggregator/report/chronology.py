@@ -3,7 +3,7 @@
 The code calls it a chronology, because `timeline` is the name of the counts over time.
 """
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -16,10 +16,10 @@ from aggregator.model import Story
 from aggregator.query.nodes import Between, Everything, Exact, Node, all_of
 from aggregator.ranking.caveat_reading import MAX_DENIALS as MAX_DENIALS
 from aggregator.ranking.caveat_reading import read_past_caveats
-from aggregator.ranking.caveats import Caveats
+from aggregator.ranking.caveats import Caveat, Caveats
 from aggregator.ranking.events import NOT_WITHDRAWN, latest_time
 from aggregator.ranking.past.milestones import Milestone, read_milestones
-from aggregator.ranking.past.outcomes import AftermathReader
+from aggregator.ranking.past.outcomes import SAME_OUTCOME, AftermathReader
 from aggregator.ranking.wording import has_wording
 from aggregator.report.sections import Chronology, ChronologyLine, ChronologyQuote
 from aggregator.text.counts import pluralize
@@ -51,7 +51,7 @@ class ChronologyBuilder:
         reader = AftermathReader(self.index, self.hidden)
         milestones = read_milestones(reader, query, people)
         stories = [milestone.story for milestone in milestones]
-        caveats = _without_lines(read_past_caveats(reader, stories))
+        caveats = _read_line_caveats(reader, stories)
         with prefetching(self.index, *(partial(self._count_sites, story) for story in stories)):
             lines = [self._build_line(milestone, caveats[milestone.story.id], people) for milestone in milestones]
         lines.sort(key=lambda line: line.at)  # a bare date is another time in each zone
@@ -126,15 +126,27 @@ def _match_event(story: Story) -> Node:
     return all_of(Exact("cluster", story.event_id), NOT_WITHDRAWN)
 
 
-def _without_lines(caveats: Mapping[str, Caveats]) -> dict[str, Caveats]:
-    """Leave out each later headline that has a line of its own, unless it takes the news back."""
-    shorter = {}
-    for id, found in caveats.items():
-        has_line = [quote.is_later_news and quote.story in caveats for quote in found.quotes]
-        if any(has_line) and not found.is_taken_back:
-            found = replace(found, quotes=found.quotes[: has_line.index(True)])  # that line has what follows it
-        shorter[id] = found
-    return shorter
+def _read_line_caveats(reader: AftermathReader, lines: Sequence[Story]) -> dict[str, Caveats]:
+    """Return the caveats by story id. A later headline that another line tells stays only if it takes the news back."""
+    caveats = read_past_caveats(reader, lines)
+    for id, aftermath in reader.judge(lines).items():
+        outcome_lines = [story for story in aftermath.outcomes if story.id in caveats]
+        quotes = caveats[id].quotes
+        has_line = [_has_line(quote, caveats, outcome_lines) for quote in quotes]
+        if any(has_line) and not caveats[id].is_taken_back:
+            caveats[id] = replace(caveats[id], quotes=quotes[: has_line.index(True)])  # that line has what follows it
+    return caveats
+
+
+def _has_line(quote: Caveat, line_ids: Collection[str], outcome_lines: Sequence[Story]) -> bool:
+    """Return whether a later headline, or what became of the same news, has a line."""
+    if not quote.is_later_news:
+        return False
+    if quote.story in line_ids:
+        return True
+    if quote.kind == "latest":
+        return any(story.time > quote.at for story in outcome_lines)
+    return any(abs(story.time - quote.at) <= SAME_OUTCOME for story in outcome_lines)
 
 
 def _list_quotes(caveats: Caveats, later: Story | None) -> tuple[ChronologyQuote, ...]:

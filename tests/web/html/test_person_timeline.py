@@ -164,3 +164,11 @@ def test_a_report_keeps_the_main_events_that_its_timeline_lacks(index):
     page = get_page(client, f"/report?celebrity=tavian-brightwater&{YEAR}")
     assert list(read_lines(page)) == [CHARGE]
     assert list(map(get_text, page.cssselect("ul.dated .serif"))) == [side_story]
+
+
+def test_an_outcome_that_has_a_line_is_not_repeated_in_other_words(index):
+    first_report = f"Prosecutors drop fraud charges against {HIM}"
+    stories = [*make_event("2025-03-01", CHARGE, 2), *make_event("2025-09-01", first_report)]
+    page = get_page(store(index, [*stories, *make_event("2025-09-02", DROPPED, 4)]), f"{HIS}?{YEAR}")
+    assert list(read_lines(page)) == [CHARGE, DROPPED]
+    assert first_report not in get_text(page)
