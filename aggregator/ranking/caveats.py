@@ -11,6 +11,7 @@ from typing import Literal, Self
 from aggregator.attribution.outlets import load as load_outlets
 from aggregator.clusters.citations import denial_of
 from aggregator.clusters.shown_labels import PLAIN_HEADING, show_label
+from aggregator.happenings.news import title_mentions
 from aggregator.model import EvidenceLabel, Story
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_development, is_denial, is_reversal, reverses
@@ -203,8 +204,7 @@ def _find_answer(outcome: Story, reports: Sequence[Story], hidden: Collection[st
 
 
 def _takes_back(outcome: Story, shown: Story) -> bool:
-    is_still_true = has_wording(outcome.title, "settlement") or has_wording(outcome.title, "detail of a death")
-    return not is_still_true and undoes(outcome, shown)
+    return undoes(outcome, shown) and not has_wording(outcome.title, "settlement")
 
 
 def _find_confirmation(shown: Story, outcome: Story, reports: Sequence[Story], hidden: Collection[str]) -> Story | None:
@@ -229,6 +229,7 @@ def _find_latest(shown: Story, stories: Sequence[Story], main_id: str | None) ->
     """Return the event's main headline if its news seems to have changed since *shown*, as with "tour is back on"."""
     event = [story for story in stories if story.event_id == shown.event_id and not story.duplicate_of]
     later = [story for story in event if story.time > shown.time and main_id in (None, story.id)]
+    later = [story for story in later if not _turns_to_others(story, shown)]
     if not later:
         return None
     turns = {story.id for story in later if _may_take_back(story, shown)}
@@ -239,6 +240,13 @@ def _find_latest(shown: Story, stories: Sequence[Story], main_id: str | None) ->
         return None
     current = later[0] if main_id else choose_headline(event, shown.language)
     return current if current.id in turns else None
+
+
+def _turns_to_others(later: Story, shown: Story) -> bool:
+    """Return whether a headline names new people in place of the one with whom *shown* begins."""
+    named = [mention.person for mention in title_mentions(shown)]
+    later_named = {mention.person for mention in title_mentions(later)}
+    return later_named.isdisjoint(named[:1]) and bool(later_named.difference(named, shown.subject_ids))
 
 
 def _may_take_back(later: Story, shown: Story) -> bool:

@@ -34,6 +34,8 @@ def read_lines(index, first, *later, is_past=False, hidden=()):
     ("first", "later", "is_outcome"),
     [
         (DEATH, ALIVE, True),
+        (DEATH, f"Actor {HIM}, 61, 'very much alive', says agent", True),
+        (DEATH, f"Video shows {HIM} alive hours before boat accident", False),
         (DEATH, f"{HIM} alive after boat accident", True),
         (DEATH, f"Last person to see {HIM} alive speaks out", False),
         (DEATH, f"{HIM} assures fans he's 'alive and well'", True),
@@ -117,7 +119,7 @@ def test_a_busy_event_crowds_out_neither_its_own_outcome_nor_that_of_another(ind
     assert [quote.text for found in caveats.values() for quote in found.quotes] == [ALIVE, ENGAGED]
 
 
-@pytest.mark.parametrize(("last", "is_shown"), [(f"{HIM} dies at 61, family confirms", True), (f"{HIM} dies", False)])
+@pytest.mark.parametrize(("last", "is_shown"), [(f"{HIM} dies at 61, police confirm", True), (f"{HIM} dies", False)])
 def test_a_confirmation_follows_what_took_a_death_back_but_a_late_repeat_does_not(index, last, is_shown):
     assert [text for _, text in read_lines(index, DEATH, ALIVE, last)] == [ALIVE, *[last] * is_shown]
 
@@ -125,3 +127,10 @@ def test_a_confirmation_follows_what_took_a_death_back_but_a_late_repeat_does_no
 def test_a_story_without_a_language_is_taken_back_too(index):
     stories = [*make_event("2025-03-01", DEATH, language=None), *make_event("2025-03-02", ALIVE, event=DEATH)]
     assert read(index, stories, DEATH).is_taken_back
+
+
+def test_the_latest_headline_is_not_about_somebody_else(index):
+    turn = f"{HIM} finds new promoter and winter tour is back on"
+    stories = make_event("2025-03-01", "Winter tour of the islands is cancelled")
+    stories += make_event("2025-03-02", turn, 2, event=stories[0].title)
+    assert read(index, stories, stories[0].title).quotes == ()
