@@ -6,6 +6,7 @@ from functools import partial
 
 from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import IN_STORY
 from aggregator.people.spelling.fold import key
 from aggregator.query.nodes import And, Node, Not, Preferring, all_of, wanted_values
 from aggregator.query.printed_names import match_untagged
@@ -42,10 +43,11 @@ class UntaggedHeadlines:
 
 
 def list_distinct_names(gazetteer: Gazetteer, person_id: str) -> tuple[str, ...]:
-    """Return a person's names, without ordinary words and without the bare first name or surname of a full name."""
+    """Return a person's names, without ordinary words, parts of the full name, and aliases that never count alone."""
     person = gazetteer.person(person_id)
     parts = key(person.name).split()
-    aliases = [alias for alias in person.aliases if key(alias) not in parts]
+    dependent = {alias.text for alias in gazetteer.entries[person.id].aliases if alias.needs == {IN_STORY}}
+    aliases = [alias for alias in person.aliases if key(alias) not in parts and alias not in dependent]
     names = [name for name in (person.name, *aliases) if not is_plain_english(name)]
     names += [other for name in names for other in list_other_spellings(name)]
     return tuple(dict.fromkeys(names))[:MAX_NAMES]
