@@ -68,6 +68,12 @@ def read_follow_ups(index: Index, shown: Sequence[Story]) -> dict[str, list[Stor
     return _search_events(index, shown, only_denials=False)
 
 
+def read_later_stories(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
+    """Like `read_follow_ups`, with only the latest stories. These don't suffice for caveats."""
+    hits = index.search(_search_later(shown)).hits if shown else ()
+    return group_by_event(in_order([hit.story for hit in hits]))
+
+
 def read_counted_events(index: Index, shown: Sequence[Story], sizes: Mapping[str, float]) -> dict[str, list[Story]]:
     """Like `read_follow_ups`, but small events are read whole. sizes: the number of stories by event id, if known."""
     small = [story for story in shown if sizes.get(story.event_id, inf) <= MAX_SMALL_EVENT]
