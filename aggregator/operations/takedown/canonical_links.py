@@ -11,7 +11,7 @@ from aggregator.index.takedowns import normalise_url
 from aggregator.model import Page
 from aggregator.text.urls import find_domain
 
-_LINK_TAG = re.compile(rb"""<link(?:[^>=]+|=\s*"[^"]*"|=\s*'[^']*'|=)*+""", re.IGNORECASE)
+_LINK_TAG = re.compile(rb"""<link(?:[^>=]+|=\s*"[^"]*"|=\s*'[^']*'|=){0,10000}""", re.IGNORECASE)
 _WORD = re.compile(r"[A-Za-z0-9]+")  # these characters are the same in every charset
 _find_domain = lru_cache(maxsize=1024)(find_domain)  # each page asks for those of the same URLs
 
