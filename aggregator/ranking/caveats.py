@@ -169,6 +169,8 @@ def _find_denial(shown: Story, stories: Sequence[Story], hidden: Collection[str]
         return None
     source = next(story for story in denials if story.id == citation.story)
     denial = _quote_label(source, shown)
+    if denial and denial.is_headline and is_denial(shown):  # another outlet has only the same headline
+        return _quote_label(shown, shown)
     if denial and is_past and not denial.is_own and not invites_denial(shown):
         return _soften(denial)
     return denial

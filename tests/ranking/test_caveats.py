@@ -134,3 +134,9 @@ def test_the_latest_headline_is_not_about_somebody_else(index):
     stories = make_event("2025-03-01", "Winter tour of the islands is cancelled")
     stories += make_event("2025-03-02", turn, 2, event=stories[0].title)
     assert read(index, stories, stories[0].title).quotes == ()
+
+
+def test_a_denial_is_not_quoted_beneath_itself_from_another_outlet(index):
+    denial = f"{HER} and {HIM} deny split report"
+    (quote,) = read(index, make_event("2025-03-01", denial, 2), denial).quotes
+    assert quote.is_own
