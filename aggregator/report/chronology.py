@@ -127,21 +127,24 @@ def _match_event(story: Story) -> Node:
 
 
 def _read_line_caveats(reader: AftermathReader, lines: Sequence[Story]) -> dict[str, Caveats]:
-    """Return the caveats by story id. A later headline that another line tells stays only if it takes the news back."""
+    """Return the caveats by story id.
+
+    A later headline whose news has a line stays only if it takes the news back, or if another caveat follows it.
+    """
     caveats = read_past_caveats(reader, lines)
     for id, aftermath in reader.judge(lines).items():
         outcome_lines = [story for story in aftermath.outcomes if story.id in caveats]
         quotes = caveats[id].quotes
-        has_line = [_has_line(quote, caveats, outcome_lines) for quote in quotes]
-        if any(has_line) and not caveats[id].is_taken_back:
-            caveats[id] = replace(caveats[id], quotes=quotes[: has_line.index(True)])  # that line has what follows it
+        later_news = [quote for quote in quotes if quote.is_later_news]
+        if caveats[id].is_taken_back or not later_news or later_news[0] != quotes[-1]:
+            continue
+        if _has_line(later_news[0], caveats, outcome_lines):
+            caveats[id] = replace(caveats[id], quotes=quotes[:-1])
     return caveats
 
 
 def _has_line(quote: Caveat, line_ids: Collection[str], outcome_lines: Sequence[Story]) -> bool:
     """Return whether a later headline, or what became of the same news, has a line."""
-    if not quote.is_later_news:
-        return False
     if quote.story in line_ids:
         return True
     if quote.kind == "latest":

@@ -172,3 +172,11 @@ def test_an_outcome_that_has_a_line_is_not_repeated_in_other_words(index):
     page = get_page(store(index, [*stories, *make_event("2025-09-02", DROPPED, 4)]), f"{HIS}?{YEAR}")
     assert list(read_lines(page)) == [CHARGE, DROPPED]
     assert first_report not in get_text(page)
+
+
+def test_a_confirmed_death_does_not_end_with_the_line_that_took_it_back(index):
+    death, confirmation = f"{HIM} dies at 61 in boat accident", f"{HIM} has died, police confirm"
+    stories = make_event("2025-03-01", death, 3)
+    stories += make_event("2025-03-03", f"{HIM} is alive, says his agent", event=death)
+    stories += make_event("2025-03-05", confirmation, event=death)
+    assert confirmation in get_text(get_page(store(index, stories), f"{HIS}?{YEAR}"))
