@@ -10,7 +10,7 @@ from aggregator.index.base import Index, Search
 from aggregator.index.prefetch import prefetching
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of, match_ids
-from aggregator.ranking.caveats import Caveats, find_caveats
+from aggregator.ranking.caveats import NO_CAVEATS, Caveats, find_caveats
 from aggregator.ranking.events import NOT_WITHDRAWN, group_by_event
 from aggregator.ranking.past.outcomes import AftermathReader, match_outcome_words
 from aggregator.ranking.past.reading import in_order, run_searches
@@ -41,7 +41,7 @@ def read_caveats_by_id(
         return {}
     stories = index.get(ids)
     caveats = read_caveats(index, list(filter(None, stories)), hidden, is_past=is_past)
-    return {id: caveats[story.id] if story else Caveats() for id, story in zip(ids, stories, strict=True)}
+    return {id: caveats[story.id] if story else NO_CAVEATS for id, story in zip(ids, stories, strict=True)}
 
 
 def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[str, Caveats]:

@@ -257,7 +257,10 @@ class _SectionBuilder:
     def _headlines(
         self, leads: Mapping[str, Story], stories: Node, field: Literal["thread", "cluster"]
     ) -> Iterator[ReportHeadline]:
-        """leads: the story to show, by the id of its thread or event. stories: those that are counted."""
+        """Yield the headline of each thread or event, with its caveats and its number of stories.
+
+        leads: the story to show, by the id of its thread or event. stories: a query for the stories to count.
+        """
         is_past = is_long(_to_query(self.period), self.clock.now)
         caveats = read_caveats(self.index, list(leads.values()), is_past=is_past)
         for id, story in leads.items():
