@@ -46,7 +46,8 @@ def list_distinct_names(gazetteer: Gazetteer, person_id: str) -> tuple[str, ...]
     """Return a person's names, without ordinary words, parts of the full name, and aliases that never count alone."""
     person = gazetteer.person(person_id)
     parts = key(person.name).split()
-    dependent = {alias.text for alias in gazetteer.entries[person.id].aliases if alias.needs == {IN_STORY}}
+    entry = gazetteer.entries.get(person.id) or gazetteer.retired[person.id]
+    dependent = {alias.text for alias in entry.aliases if alias.needs == {IN_STORY}}
     aliases = [alias for alias in person.aliases if key(alias) not in parts and alias not in dependent]
     names = [name for name in (person.name, *aliases) if not is_plain_english(name)]
     names += [other for name in names for other in list_other_spellings(name)]
