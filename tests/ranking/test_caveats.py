@@ -34,6 +34,7 @@ def read_lines(index, first, *later, is_past=False, hidden=()):
     ("first", "later", "is_outcome"),
     [
         (DEATH, ALIVE, True),
+        (DEATH, f"Last photo of {HIM} alive", False),
         (DEATH, f"Actor {HIM}, 61, 'very much alive', says agent", True),
         (DEATH, f"Video shows {HIM} alive hours before boat accident", False),
         (DEATH, f"{HIM} alive after boat accident", True),
@@ -140,3 +141,7 @@ def test_a_denial_is_not_quoted_beneath_itself_from_another_outlet(index):
     denial = f"{HER} and {HIM} deny split report"
     (quote,) = read(index, make_event("2025-03-01", denial, 2), denial).quotes
     assert quote.is_own
+
+
+def test_the_death_of_a_relative_confirms_nothing(index):
+    assert read_lines(index, DEATH, ALIVE, f"{HIM} confirms his brother has died") == [("Later headline", ALIVE)]
