@@ -1,6 +1,7 @@
 """Finds the happenings in an English headline, by the patterns in `data/headlines.txt`."""
 
 import re
+from collections.abc import Iterable
 from functools import partial
 
 from aggregator.happenings.kinds import BROADER, HAPPENINGS
@@ -30,13 +31,16 @@ def lower_headline(title: str) -> str:
     return title[:MAX_TITLE_CHARS].translate(_QUOTES).lower()
 
 
-def detect_happenings(title: str) -> tuple[str, ...]:
-    """The happenings of a headline, in the order of HAPPENINGS. A narrower kind comes with its broader one."""
+def detect_happenings(title: str, among: Iterable[str] = HAPPENINGS) -> tuple[str, ...]:
+    """The happenings of a headline, in the order of HAPPENINGS. A narrower kind comes with its broader one.
+
+    among: the kinds to look for.
+    """
     text = normalise_headline(title)
     is_fiction = _pattern("fiction").search(text) is not None
     kinds = set()
-    for kind, happening in HAPPENINGS.items():
-        if is_fiction and happening.is_personal:
+    for kind in among:
+        if is_fiction and HAPPENINGS[kind].is_personal:
             continue
         if _pattern(kind).search(text) and not _pattern(f"not {kind}").search(text):
             kinds |= {kind, BROADER.get(kind, kind)}
