@@ -17,8 +17,9 @@ from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_development, is_denial, is_reversal, reverses
 from aggregator.ranking.member import Member
 from aggregator.ranking.overtaking import confirms_grave_news, ends_case, undoes
-from aggregator.ranking.past.outcomes import denies_in_headline, invites_denial, judge_aftermath
+from aggregator.ranking.past.outcomes import invites_denial, judge_aftermath
 from aggregator.ranking.past.reading import in_order
+from aggregator.ranking.past.same_matter import denies_in_headline
 from aggregator.ranking.wording import has_wording
 from aggregator.revisions.marks import Mark, story_marks
 from aggregator.text.printable import comparison_key, sanitize
