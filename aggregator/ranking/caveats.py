@@ -16,7 +16,7 @@ from aggregator.model import EvidenceLabel, Story
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_development, is_denial, is_reversal, reverses
 from aggregator.ranking.member import Member
-from aggregator.ranking.overtaking import confirms_grave_news, ends_case, undoes
+from aggregator.ranking.overtaking import confirms_grave_news, ends_case, takes_back_grave_news, undoes
 from aggregator.ranking.past.outcomes import invites_denial, judge_aftermath
 from aggregator.ranking.past.reading import in_order
 from aggregator.ranking.past.same_matter import denies_in_headline
@@ -207,6 +207,9 @@ def _find_answer(outcome: Story, reports: Sequence[Story], hidden: Collection[st
 
 
 def _takes_back(outcome: Story, shown: Story) -> bool:
+    """Return whether an outcome says that the news is not so. "Quill did not die of a fall" leaves a death standing."""
+    if has_wording(outcome.title, "cause of death"):
+        return takes_back_grave_news(outcome, shown)
     return undoes(outcome, shown) and not has_wording(outcome.title, "settlement")
 
 

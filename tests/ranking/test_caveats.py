@@ -145,3 +145,17 @@ def test_a_denial_is_not_quoted_beneath_itself_from_another_outlet(index):
 
 def test_the_death_of_a_relative_confirms_nothing(index):
     assert read_lines(index, DEATH, ALIVE, f"{HIM} confirms his brother has died") == [("Later headline", ALIVE)]
+
+
+@pytest.mark.parametrize(
+    ("later", "is_taken_back"),
+    [
+        (f"{HIM} did not die of an overdose", False),
+        (f"{HIM} did not die in boat accident", True),
+        (f"{HIM} is alive and did not die of his injuries", True),
+    ],
+)
+def test_a_denied_cause_leaves_a_death_standing(index, later, is_taken_back):
+    caveats = read(index, [*make_event("2025-03-01", DEATH), *make_event("2025-03-02", later, event=DEATH)], DEATH)
+    assert [quote.text for quote in caveats.quotes] == [later]
+    assert caveats.is_taken_back == is_taken_back
