@@ -16,7 +16,7 @@ from aggregator.model import EvidenceLabel, Story
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_development, is_denial, is_reversal, reverses
 from aggregator.ranking.member import Member
-from aggregator.ranking.overtaking import confirms_grave_news, ends_case, takes_back_grave_news, undoes
+from aggregator.ranking.overtaking import confirms_grave_news, denies_only_cause, ends_case, undoes
 from aggregator.ranking.past.outcomes import invites_denial, judge_aftermath
 from aggregator.ranking.past.reading import in_order
 from aggregator.ranking.past.same_matter import denies_in_headline
@@ -207,10 +207,8 @@ def _find_answer(outcome: Story, reports: Sequence[Story], hidden: Collection[st
 
 
 def _takes_back(outcome: Story, shown: Story) -> bool:
-    """Return whether an outcome says that the news is not so. "Quill did not die of a fall" leaves a death standing."""
-    if has_wording(outcome.title, "cause of death"):
-        return takes_back_grave_news(outcome, shown)
-    return undoes(outcome, shown) and not has_wording(outcome.title, "settlement")
+    leaves_standing = has_wording(outcome.title, "settlement") or denies_only_cause(outcome.title)
+    return undoes(outcome, shown) and not leaves_standing
 
 
 def _find_confirmation(shown: Story, outcome: Story, reports: Sequence[Story], hidden: Collection[str]) -> Story | None:
@@ -218,7 +216,7 @@ def _find_confirmation(shown: Story, outcome: Story, reports: Sequence[Story], h
     event_ids = (shown.event_id, outcome.event_id)
     later = [story for story in reports if story.time > outcome.time and story.event_id in event_ids]
     for story in reversed(later):
-        if undoes(story, shown):
+        if undoes(story, shown) and not denies_only_cause(story.title):
             return None
         if story.site not in hidden and confirms_grave_news(story, shown):
             return story

@@ -34,6 +34,8 @@ def read_lines(index, first, *later, is_past=False, hidden=()):
     ("first", "later", "is_outcome"),
     [
         (DEATH, ALIVE, True),
+        (DEATH, f"Video shows {HIM} alive, despite death reports", True),
+        (DEATH, f"Final video shows {HIM} alive", False),
         (DEATH, f"Last photo of {HIM} alive", False),
         (DEATH, f"Actor {HIM}, 61, 'very much alive', says agent", True),
         (DEATH, f"Video shows {HIM} alive hours before boat accident", False),
@@ -120,7 +122,19 @@ def test_a_busy_event_crowds_out_neither_its_own_outcome_nor_that_of_another(ind
     assert [quote.text for found in caveats.values() for quote in found.quotes] == [ALIVE, ENGAGED]
 
 
-@pytest.mark.parametrize(("last", "is_shown"), [(f"{HIM} dies at 61, police confirm", True), (f"{HIM} dies", False)])
+@pytest.mark.parametrize(
+    ("last", "is_shown"),
+    [
+        (f"{HIM} dies at 61, police confirm", True),
+        (f"Rep confirms {HIM} has died", True),
+        (f"Police confirm {HIM}'s death", True),
+        (f"Family confirms death of {HIM}", True),
+        (f"{HIM} confirmed dead", True),
+        (f"Police confirm death of {HIM}'s brother", False),
+        (f"Police confirm {HIM}'s death was misreported", False),
+        (f"{HIM} dies", False),
+    ],
+)
 def test_a_confirmation_follows_what_took_a_death_back_but_a_late_repeat_does_not(index, last, is_shown):
     assert [text for _, text in read_lines(index, DEATH, ALIVE, last)] == [ALIVE, *[last] * is_shown]
 
@@ -151,6 +165,7 @@ def test_the_death_of_a_relative_confirms_nothing(index):
     ("later", "is_taken_back"),
     [
         (f"{HIM} did not die of an overdose", False),
+        (f"{HIM} is not dead: actor didn't die from overdose", True),
         (f"{HIM} did not die in boat accident", True),
         (f"{HIM} is alive and did not die of his injuries", True),
     ],
@@ -159,3 +174,9 @@ def test_a_denied_cause_leaves_a_death_standing(index, later, is_taken_back):
     caveats = read(index, [*make_event("2025-03-01", DEATH), *make_event("2025-03-02", later, event=DEATH)], DEATH)
     assert [quote.text for quote in caveats.quotes] == [later]
     assert caveats.is_taken_back == is_taken_back
+
+
+def test_a_denied_cause_hides_neither_a_survival_nor_a_confirmation(index):
+    confirmation = f"{HIM} confirmed dead"
+    later = [f"{HIM} did not die of an overdose", ALIVE, confirmation, f"{HIM} did not die by drowning"]
+    assert [text for _, text in read_lines(index, DEATH, *later)] == [ALIVE, confirmation]
