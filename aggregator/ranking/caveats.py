@@ -207,7 +207,7 @@ def _find_answer(outcome: Story, reports: Sequence[Story], hidden: Collection[st
 
 
 def _takes_back(outcome: Story, shown: Story) -> bool:
-    leaves_standing = has_wording(outcome.title, "settlement") or denies_only_cause(outcome.title)
+    leaves_standing = has_wording(outcome.title, "settlement") or denies_only_cause(outcome, shown)
     return undoes(outcome, shown) and not leaves_standing
 
 
@@ -216,7 +216,7 @@ def _find_confirmation(shown: Story, outcome: Story, reports: Sequence[Story], h
     event_ids = (shown.event_id, outcome.event_id)
     later = [story for story in reports if story.time > outcome.time and story.event_id in event_ids]
     for story in reversed(later):
-        if undoes(story, shown) and not denies_only_cause(story.title):
+        if undoes(story, shown) and not denies_only_cause(story, shown):
             return None
         if story.site not in hidden and confirms_grave_news(story, shown):
             return story
