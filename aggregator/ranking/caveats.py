@@ -16,7 +16,7 @@ from aggregator.model import EvidenceLabel, Story
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_development, is_denial, is_reversal, reverses
 from aggregator.ranking.member import Member
-from aggregator.ranking.overtaking import confirms_grave_news, denies_only_cause, ends_case, undoes
+from aggregator.ranking.overtaking import ends_case, find_confirmation, is_taken_back_by, undoes
 from aggregator.ranking.past.outcomes import invites_denial, judge_aftermath
 from aggregator.ranking.past.reading import in_order
 from aggregator.ranking.past.same_matter import denies_in_headline
@@ -142,8 +142,8 @@ def find_caveats(
         if latest and not _repeats_denial(latest, shown, denial):
             quotes.append(_quote_headline(latest, "latest", LATEST_HEADING))
 
-    is_taken_back = outcome is not None and _takes_back(outcome, shown)
-    if outcome and is_taken_back and (confirmation := _find_confirmation(shown, outcome, reports, hidden)):
+    is_taken_back = outcome is not None and is_taken_back_by(outcome, shown)
+    if outcome and (confirmation := find_confirmation(shown, outcome, reports, hidden)):
         quotes.append(_quote_headline(confirmation, "outcome", OUTCOME_HEADING))
         is_taken_back = False
     return Caveats(tuple(story_marks(shown)), _without_repeats(quotes), is_taken_back)
@@ -203,23 +203,6 @@ def _find_answer(outcome: Story, reports: Sequence[Story], hidden: Collection[st
     sequel = judge_aftermath(outcome, later, hidden).overtaking
     if sequel and (denies_in_headline(sequel, outcome) or undoes(sequel, outcome)):
         return _quote_headline(sequel, "outcome", OUTCOME_HEADING)
-    return None
-
-
-def _takes_back(outcome: Story, shown: Story) -> bool:
-    leaves_standing = has_wording(outcome.title, "settlement") or denies_only_cause(outcome, shown)
-    return undoes(outcome, shown) and not leaves_standing
-
-
-def _find_confirmation(shown: Story, outcome: Story, reports: Sequence[Story], hidden: Collection[str]) -> Story | None:
-    """Return the story that reports a death or a charge after all, unless that too has been taken back since."""
-    event_ids = (shown.event_id, outcome.event_id)
-    later = [story for story in reports if story.time > outcome.time and story.event_id in event_ids]
-    for story in reversed(later):
-        if undoes(story, shown) and not denies_only_cause(story, shown):
-            return None
-        if story.site not in hidden and confirms_grave_news(story, shown):
-            return story
     return None
 
 

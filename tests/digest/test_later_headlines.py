@@ -177,3 +177,25 @@ RETELLING = "Odalys Merrowick starts a fundraiser: â€˜I will never forget thisâ€
 def test_another_outlets_headline_of_the_same_day_must_deny_the_news(site, title, zone, is_shown):
     story = replace(make_report(site, title, NOON + 5 * HOUR), id="later")
     assert (choose_later_story(FIRST, CLAIM, [story], ZoneInfo(zone)) == story) == is_shown
+
+
+@pytest.mark.parametrize(
+    ("news", "reversal", "last", "count"),
+    [
+        ("dies at 61", "is alive, says her agent", "confirmed dead", 2),
+        ("dies at 61", "is not dead", "has died, police confirm", 2),
+        ("dies at 61", "is alive, says her agent", "dies in boat accident", 1),
+        ("arrested after fight", "released without charge", "charged with assault", 2),
+    ],
+)
+def test_a_confirmation_follows_what_took_the_news_back(index, news, reversal, last, count):
+    first = make_report("quay", f"{ODALYS.name} {news}")
+    store_as_event(index, first)
+    later = [
+        make_report("port", f"{ODALYS.name} {reversal}", NIGHT),
+        make_report("pier", f"{ODALYS.name} {last}", NIGHT + HOUR),
+    ]
+    edition = update(index, compose_digest(index), *later, first=first)
+    assert [line.story for line in edition.events[0].updates] == [story.id for story in later[:count]]
+    for form in FORMATS:
+        assert all(story.url in render(edition, form) for story in later[:count])

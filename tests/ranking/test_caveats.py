@@ -131,7 +131,7 @@ def test_a_busy_event_crowds_out_neither_its_own_outcome_nor_that_of_another(ind
         (f"Family confirms death of {HIM}", True),
         (f"{HIM} confirmed dead", True),
         (f"{HIM} cause of death confirmed as drowning", True),
-        (f"Police cannot confirm {HIM}'s death", False),
+        (f"{HIM} has died, family sad to confirm", True),
         (f"{HIM} dies", False),
     ],
 )

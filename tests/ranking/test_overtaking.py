@@ -131,14 +131,3 @@ def test_news_that_was_known_when_the_headline_was_written_overtakes_nothing(sho
     assert is_overtaken(story, news)
     assert not is_overtaken(story, news, make_story(news, "dock", NOON - HOUR))
     assert not is_overtaken(replace(story, body=f"{ODALYS.name} {news}."), news)
-
-
-@pytest.mark.parametrize(
-    ("last", "is_taken_back"),
-    [("dies at 61, police confirm", False), ("dies", True), ("confirms her brother has died", True)],
-)
-def test_a_survival_overtakes_a_death_until_that_is_confirmed(last, is_taken_back):
-    death = make_story("dies at 61 in boat accident")
-    survival = make_story("is alive, says her agent", "port", NIGHT)
-    stories = [death, survival, make_story(last, "pier", NIGHT + HOUR)]
-    assert find_overtaking(death, stories, MIDNIGHT) == (survival if is_taken_back else None)
