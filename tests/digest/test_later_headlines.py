@@ -199,3 +199,28 @@ def test_a_confirmation_follows_what_took_the_news_back(index, news, reversal, l
     assert [line.story for line in edition.events[0].updates] == [story.id for story in later[:count]]
     for form in FORMATS:
         assert all(story.url in render(edition, form) for story in later[:count])
+
+
+def make_confirmed_death() -> list[Story]:
+    titles = ["dies at 61", "is alive, says her agent", "is not dead", "has died at 61, police confirm"]
+    return [
+        make_report(f"site{hour}", f"{ODALYS.name} {title}", NOON + hour * HOUR) for hour, title in enumerate(titles)
+    ]
+
+
+def test_no_older_denial_follows_a_confirmation(index):
+    first, *later = make_confirmed_death()
+    store_as_event(index, first)
+    (event,) = update(index, compose_digest(index), *later, first=first).events
+    assert event.updates[-1].story == later[-1].id
+    assert event.later is None
+
+
+@pytest.mark.usefixtures("small_gazetteer")
+def test_a_confirmation_that_becomes_the_lead_is_not_taken_back(index):
+    first, survival, _, confirmation = make_confirmed_death()
+    store_as_event(index, first)
+    edition = update(index, compose_digest(index), survival, confirmation, first=first)
+    hide(index, first)
+    (event,) = correct_edition(index, edition).events
+    assert (event.lead.id, event.updates) == (confirmation.id, ())
