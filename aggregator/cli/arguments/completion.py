@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from importlib.util import find_spec
 from pathlib import Path
 
-from aggregator.cli.arguments.names import PersonLookup
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 
@@ -22,7 +21,9 @@ def complete_site(incomplete: str) -> list[str]:
 
 def complete_celebrity(incomplete: str) -> list[tuple[str, str]]:
     """(id, name) of the celebrities with an alias that starts with this text."""
-    from aggregator.search.suggest import Suggester  # most commands load this module, but complete nothing
+    # Most commands load this module, but complete nothing.
+    from aggregator.cli.arguments.names import PersonLookup
+    from aggregator.search.suggest import Suggester
 
     try:
         suggester = Suggester(PersonLookup(Config.load()).gazetteer)
