@@ -100,6 +100,7 @@ class YearBenchmark:
         """
         with ExitStack() as stack:
             empty = FurtherSite(self._create_empty_index(stack), stack).backfill()
+            list(FurtherSite(self._largest, stack).time_crawls(1))  # a takedown has deleted the last run's window file
             site = FurtherSite(self._largest, stack)
             full = site.backfill()
             second = site.backfill()
