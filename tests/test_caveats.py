@@ -28,7 +28,9 @@ SITUATIONS = {
     OTHERS[18]: ("dies at 61 in boat accident", "is alive after boat accident"),
     OTHERS[27]: ("arrested after nightclub fight", "released without charge after nightclub fight"),
     OTHERS[36]: ("announces winter island tour", "cancels winter island tour"),
+    OTHERS[4]: ("found dead at lighthouse", "is alive, says agent"),
 }
+IN_TWO_EVENTS = OTHERS[4]
 VIEWS = [
     ("page", f"/?day={YESTERDAY}&celebrity={{person}}"),
     ("page", f"/?{MONTH}&celebrity={{person}}"),
@@ -66,7 +68,9 @@ def make_stories():
         title = f"{name} {claim}"
         fields = {"is_history": False, "thread": story_id(title)[:12], "fetched": NOW.now, "first_seen": NOW.now}
         yield from make_event(YESTERDAY, title, 3, body="" if later else INSIDER, **fields)
-        if later:
+        if name == IN_TWO_EVENTS:
+            yield from make_event(TODAY, f"{name} {later}", site="latecomer", **fields | {"thread": None})
+        elif later:
             yield from make_event(TODAY, f"{name} {later}", event=title, site="latecomer", **fields)
 
 

@@ -13,9 +13,9 @@ from aggregator.fetch.content_signals import AI_INPUT
 from aggregator.model import Citation, Thread, ThreadEvent
 from aggregator.operations.publisher_signals import PublisherSignals
 from aggregator.programs.ai_input import WITHHELD_NOTE
-from aggregator.programs.news import NewsIndex
+from aggregator.programs.news import NewsIndex, read_event_caveats
 from aggregator.programs.story import Story
-from aggregator.ranking.caveats import Caveat, find_caveats
+from aggregator.ranking.caveats import Caveat
 from aggregator.revisions.marks import story_marks
 from aggregator.search.results import SortOrder
 from aggregator.search.sites import add_publishers, load_outlets
@@ -96,7 +96,7 @@ class AssistantTools:
             sources.append(source | {"part": entry.role})
         quoted = {
             "headline": sanitize(event.headline),
-            "caveats": _describe_caveats(event.headline_id, event.stories, signals),
+            "caveats": self._describe_caveats(event.headline_id, event.stories, signals),
             "origin": sanitize(coverage.origin.reason),
             "evidence": list(map(_group_fields, groups[-MAX_STORIES:])),
         }
@@ -132,9 +132,18 @@ class AssistantTools:
 
     def _describe_headline(self, event: ThreadEvent) -> dict[str, Any]:
         stories = self._index.event(event.headline_id).stories
-        caveats = _describe_caveats(event.headline_id, stories, self._index.publisher_signals())
+        caveats = self._describe_caveats(event.headline_id, stories, self._index.publisher_signals())
         quoted = {"title": sanitize(event.headline), "url": event.url, "caveats": caveats}
         return {"event": event.id, "site": event.site, "published": event.at.isoformat(), "quoted": quoted}
+
+    def _describe_caveats(
+        self, story_id: str, stories: Sequence[Story], signals: PublisherSignals
+    ) -> list[dict[str, Any]]:
+        shown = next((story for story in stories if story.id == story_id), None)
+        if shown is None:
+            return []
+        caveats = read_event_caveats(self._index, shown, stories)
+        return [_caveat_fields(quote, signals) for quote in caveats.quotes]
 
 
 def create_mcp_server(index: NewsIndex) -> "MCPServer[Any]":
@@ -195,12 +204,6 @@ def _story_fields(story: Story, signals: PublisherSignals) -> dict[str, Any]:
             **_evidence_fields(story if is_allowed else None),
         },
     }
-
-
-def _describe_caveats(story_id: str, stories: Sequence[Story], signals: PublisherSignals) -> list[dict[str, Any]]:
-    shown = next((story for story in stories if story.id == story_id), None)
-    quotes = find_caveats(shown, stories).quotes if shown else ()
-    return [_caveat_fields(quote, signals) for quote in quotes]
 
 
 def _caveat_fields(caveat: Caveat, signals: PublisherSignals) -> dict[str, Any]:

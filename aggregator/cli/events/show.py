@@ -23,6 +23,7 @@ from aggregator.index import Index
 from aggregator.model import Story, to_dict
 from aggregator.query.nodes import Exact
 from aggregator.ranking.caveats import Caveats, find_caveats
+from aggregator.ranking.death_turns import read_death_turns
 from aggregator.ranking.describe import choose_headline
 from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.text import jsonlines
@@ -54,14 +55,17 @@ def show_event(
     config = Config.load()
     with open_project_index(config) as index:
         cluster_id, members = _load_members(index, id_or_url.strip())
-        stories = list(add_publishers(members, load_site_names(index)))
-    if len(stories) > MAX_STORIES:
+        site_names = load_site_names(index)
+        stories = list(add_publishers(members[:MAX_STORIES], site_names))
+        lead = choose_headline(stories)
+        turns = read_death_turns(index, [lead]).get(lead.id, ())
+    if len(members) > MAX_STORIES:
         print_message(f"the event has more than {MAX_STORIES} stories; showing the oldest {MAX_STORIES}")
-        stories = stories[:MAX_STORIES]
     clock = Clock.of(config.timezone)
     coverage = analyse_coverage(cluster_id, stories, load_outlets(), clock.zone)
     if output_format == "table":
-        _print_coverage(coverage, stories, clock)
+        caveats = find_caveats(lead, [*stories, *add_publishers(turns, site_names)], main_id=lead.id)
+        _print_coverage(coverage, stories, lead, caveats, clock)
     elif output_format == "mermaid":
         print_lines(mermaid(coverage))
     else:
@@ -87,16 +91,14 @@ def _to_json(coverage: Coverage, stories: Sequence[Story]) -> dict[str, Any]:
     return fields
 
 
-def _print_coverage(coverage: Coverage, stories: Sequence[Story], clock: Clock) -> None:
+def _print_coverage(coverage: Coverage, stories: Sequence[Story], lead: Story, caveats: Caveats, clock: Clock) -> None:
     console = stdout_console()
     entries = {entry.story: entry for entry in coverage.timeline}
-    lead = choose_headline(stories)
     console.print(Text(sanitize(lead.title), "bold"))
     if marks := entries[lead.id].marks:
         console.print(Text(f"marked as: {', '.join(marks)}"))
-    quotes = find_caveats(lead, stories, main_id=lead.id).quotes
-    later_news = Caveats(quotes=tuple(quote for quote in quotes if quote.is_later_news))  # all labels follow below
-    for caveat in format_caveats(later_news, {}, clock):
+    later_news = tuple(quote for quote in caveats.quotes if quote.is_later_news)  # all labels follow below
+    for caveat in format_caveats(Caveats(quotes=later_news), {}, clock):
         console.print(caveat)
     if coverage.origin_note:
         console.print(Text(sanitize(coverage.origin_note)))
