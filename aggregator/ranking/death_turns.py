@@ -38,7 +38,8 @@ def scan_death_turns(index: Index, shown: Sequence[Story], recent: Node) -> list
     """
     deaths = list(filter(has_own_death, shown))
     reversals = _scan_later(index, deaths, all_of(recent, match_words("survival")), reports_survival)
-    alive = [*filter(find_survivors, shown), *reversals]
+    shown_reversals = [story for story in shown if find_survivors(story)]
+    alive = shown_reversals + reversals
     people = dict.fromkeys(person for story in alive for person in _match_people(story))
     if not people:
         return reversals

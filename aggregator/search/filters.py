@@ -41,7 +41,7 @@ class Filters:
 
 @dataclass(frozen=True, slots=True)
 class ResolvedFilters:
-    """notes: sentences on the values that were not taken as the user may expect."""
+    """The query for some filters. notes: sentences on the values that were not taken as the user may expect."""
 
     query: Node
     notes: tuple[str, ...]

@@ -58,7 +58,8 @@ def find_new_turns(
     known: the stories that the reader has without an alert, such as those from before the watch began.
     pending: the alerts that are about to be sent. If one of them shows a turn anyway, its story is preferred.
     """
-    told = [*map(with_news_time, known), *sent.shown]
+    told = [with_news_time(story) for story in known]
+    told += sent.shown
     told_headlines = {(story.id, story.title) for story in told}
     covered = {story.id: story for story in (*sent.covered, *pending.covered)}
     dated = {story.id: with_news_time(story) for story in candidates}
