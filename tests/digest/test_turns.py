@@ -40,38 +40,21 @@ def test_a_later_report_of_a_death_comes_with_what_took_it_back(index):
     assert [update.title for update in edition.events[0].updates] == [DEATH, ALIVE]
 
 
-@pytest.mark.parametrize("is_one_event", [True, False])
-@pytest.mark.parametrize(
-    ("later", "expected"),
-    [
-        ({14: ALIVE, 16: CONFIRMED}, [16]),
-        ({14: ALIVE, 21: DEATH, 22: DEATH}, [21, 22]),
-        ({14: ALIVE, 15: DEATH, 16: DEATH}, [14]),
-        ({14: ALIVE, 21: DEATH}, [14]),
-        ({14: ALIVE, 16: CONFIRMED, 18: ALIVE}, [18]),
-    ],
-)
-def test_a_shown_death_returns_with_its_last_turn(later, expected, is_one_event):
-    death = make_headline(DEATH)
-    stories = {hour: make_headline(title, hour, death) for hour, title in later.items()}
-    event = WeightedEvent(tuple(stories.values()), 5, id=death.event_id if is_one_event else "other")
-    (returned,) = drop_old_news([event], [death])
-    assert returned.stories == tuple(stories[hour] for hour in expected)
-
-
-def test_a_reversal_is_left_out_if_another_event_confirms_the_death():
-    death = make_headline(DEATH)
-    stories = [make_headline(ALIVE, 14), make_headline(CONFIRMED, 16, death)]
-    events = [WeightedEvent((story,), 1, id=story.event_id) for story in stories]
-    assert [event.stories for event in drop_old_news(events, [death])] == [(stories[1],)]
+@pytest.mark.parametrize("title", [DEATH, CONFIRMED])
+def test_a_late_report_of_a_death_does_not_hide_what_took_it_back(title):
+    death = make_headline(title)
+    alive, reprint = make_headline(ALIVE, 14, death), make_headline(title, 15, death)
+    (returned,) = drop_old_news([WeightedEvent((alive, reprint), 5, id=death.event_id)], [death])
+    assert alive in returned.stories
 
 
 @pytest.mark.parametrize("is_one_event", [True, False])
-def test_a_death_that_is_denied_and_confirmed_overnight_is_listed_as_confirmed(index, is_one_event):
+def test_a_death_that_is_denied_and_confirmed_overnight_is_listed_with_both(index, is_one_event):
     death = make_headline(DEATH)
     alive = make_headline(ALIVE, 13, death if is_one_event else None)
     index.load([death, alive, make_headline(CONFIRMED, 15, death)])
-    assert [brief.title for brief in compose_digest(index).since_midnight] == [CONFIRMED]
+    (brief,) = update_edition(index, compose_digest(index), UTC_CLOCK.now).since_midnight
+    assert [brief.title, *(update.title for update in brief.updates)] == [ALIVE, CONFIRMED]
 
 
 def test_a_release_does_not_hide_the_next_arrest():
