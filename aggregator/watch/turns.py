@@ -76,10 +76,14 @@ def find_new_turns(
         if turn:
             turn = _prefer_shown(turn, pending.shown, news)
             yield turn
-            told += [story] if turn.story.id == story.id else [turn.story, story]
+            if turn.story.id != story.id:
+                told.append(turn.story)
+            told.append(story)
             answers.add(turn.story.id)
+        elif story.id in covered and is_reversal:
+            unshown.append(story)
         elif story.id in covered:
-            (unshown if is_reversal else told).append(story)
+            told.append(story)
 
 
 def rate_turn(turn: NewsTurn, urgent: Iterable[Story], watched: Collection[str]) -> str:

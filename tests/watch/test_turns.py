@@ -93,13 +93,12 @@ def test_a_report_that_is_rewritten_at_its_address_is_taken_back(subscriber):
     ("query", "is_sent"),
     [
         (f"{OF_PERSON} NOT site:gull", False),
-        (f"({OF_PERSON} NOT site:gull) OR title:merrowick", False),
-        ("(title:dies NOT site:gull) OR title:merrowick", False),
+        ("title:dies OR (title:merrowick NOT site:gull)", True),
         ("(title:dies NOT site:tern) OR title:merrowick", True),
         (f"{OF_PERSON} OR (title:merrowick NOT site:gull)", True),
     ],
 )
-def test_a_turn_is_sent_unless_the_query_excludes_its_outlet(subscriber, query, is_sent, is_one_event):
+def test_a_turn_is_sent_unless_the_whole_query_excludes_its_outlet(subscriber, query, is_sent, is_one_event):
     first = start(subscriber, DEATH, query=query)
     alive = make_headline(ALIVE, 1, first if is_one_event else None, site="gull")
     assert check(subscriber, 2, alive) == [(ALIVE, "")] * is_sent
