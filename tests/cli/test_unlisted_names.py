@@ -87,6 +87,8 @@ def test_a_watch_of_a_removed_alias_reports_its_fault(run, data_dir):
     assert run("watch", "add", "one", "about:Kwabzo", "--to", "feed").returncode == 0
     people_file.write_text(PEOPLE, encoding="utf-8")
     assert run("watch", "check").returncode == 3
+    assert run("watch", "change", "one", "--pace", "hourly").returncode == 1
+    assert run("watch", "check").returncode == 3
 
 
 def test_accepting_a_name_adds_it_as_printed_and_keeps_its_watch_working(run, index):
