@@ -15,7 +15,7 @@ from aggregator.people.unlisted import unlisted_id
 
 _VERBS = frozenset({"star", "stars"})  # "Quill and Vance star in a film"
 _NEXT_WORD = re.compile(r"(?: (?:lead|band|group))?[ -](?P<word>\w+) ?", re.IGNORECASE)
-_AFTER_MEMBER = re.compile(r" (?:of|from) (?:(?:[\w-]+ ){0,2}(?:band|group) )?", re.IGNORECASE)
+_AFTER_MEMBER = re.compile(r" of (?:(?:[\w-]+ ){0,2}(?:band|group) )?", re.IGNORECASE)
 _BAND_WORD = re.compile(r"\b(?:band|group)\b", re.IGNORECASE)
 
 

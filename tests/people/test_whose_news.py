@@ -18,7 +18,6 @@ ARREST = "Velmora Quartz singer Caspar Wendle arrested for assault"
         ("Velmora Quartz's Caspar Wendle files for divorce", {SINGER}),
         ("Velmora Quartz lead singer Caspar Wendle files for divorce", {SINGER}),
         ("Caspar Wendle of Velmora Quartz files for divorce", {SINGER}),
-        ("Caspar Wendle from Velmora Quartz files for divorce", {SINGER}),
         ("Caspar Wendle of K-pop group Velmora Quartz files for divorce", {SINGER}),
         ("Boy band Velmora Quartz's Caspar Wendle files for divorce", {SINGER}),
         ("Velmora Quartz band member Caspar Wendle files for divorce", {SINGER}),
