@@ -4,7 +4,12 @@ import re
 from collections.abc import Iterable
 
 _SENTENCE_END = re.compile(r"""[.!?…]["'”’)\]]*\s*\Z""")
-_CLOSING_MARK = re.compile(r"""[.,;:!?)\]”](?![.@])|-\w|['’]s\b|["'’](?!\w|\.\.|…)""")  # begins what follows a link
+_CLOSING_MARK = re.compile(  # begins what follows a link
+    r"[.,;:!?)\]”](?![.@])"  # punctuation, but not the start of "...and" or ".@name"
+    r"|-[a-z]"  # "-owned", but not an item of a list, such as "-Best film"
+    r"|['’]s\b"  # a possessive
+    r"""|["'’](?!\w|\.\.|…)"""  # a quotation mark that opens no quotation
+)
 _OPENING_MARK = re.compile(r"""(?:[(\[“‘]|\s["'])\Z""")  # ends what precedes a link
 MAX_END_CHARS = 200  # of a string, in which the end of a sentence is looked for
 

@@ -21,6 +21,7 @@ from aggregator.pipeline.import_values import flatten_list
         (["A heading", "\n", "She left.", "\n", "He stayed."], ["A heading", "She left.", "He stayed."]),
         (["She said:", '"...and I left."'], ["She said:", '"...and I left."']),
         (["She sued a ", "Glimmer", "-owned site."], ["She sued a Glimmer-owned site."]),
+        (["The winners:", "-Best film: Quay"], ["The winners:", "-Best film: Quay"]),
         (["", " "], [""]),
     ],
 )  # fmt: skip
