@@ -197,6 +197,7 @@ def test_a_long_subject_survives_folding_and_encoding(subject: str) -> None:
         ("Harbour Media, Inc.", "Harbour Media, Inc."),
         ('"Harbour, \\"Media\\""', 'Harbour, "Media"'),
         ("news@example.org", "news@example.org"),
+        ("Tea@Ten, Daily", "Tea@Ten, Daily"),
         ("Tea: Zoë, Ada; Bo (UK)", "Tea: Zoë, Ada; Bo (UK)"),
     ],
 )
