@@ -58,7 +58,8 @@ class FileNews:
         for name in _LISTS_OF_NEWS:
             for item in getattr(source.edition, name):
                 is_printed = any(normalise_url(shown.url) in printed_links for shown in list_shown_stories(item))
-                count += is_printed and not self._keeps(item)
+                if is_printed and not self._keeps(item):
+                    count += 1
         return count
 
     def narrow(self, edition: Edition) -> Edition:

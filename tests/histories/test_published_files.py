@@ -11,6 +11,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.digest import FORMATS, file_name, render
 from aggregator.digest.file_sources import SOURCES_FOLDER
+from aggregator.digest.storage import DigestStore
 from aggregator.errors import BadInput
 from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown
@@ -344,3 +345,16 @@ def test_a_restored_file_is_still_traced_by_its_record(desk, tmp_path):
     desk.config = desk.config.model_copy(update={"digest_dir": moved_dir})
     desk.forget("cove")
     assert sites_in(moved_dir / path.name) == {"reef"}
+
+
+def test_a_file_of_several_days_is_cleaned_although_its_stored_digest_has_lost_an_event(desk):
+    watch = get_watch(desk.index, "client")
+    edition = desk.service.export(FRIDAY - DAY, FRIDAY, save=True, watch=watch)
+    path = desk.config.digest_dir / file_name(edition, "markdown")
+    desk.service.write_file(path, edition, "markdown", watch)
+    desk.lose_sources()
+    quay_only = tuple(event for event in edition.events if event.id == STORIES["quay"].id)
+    store = DigestStore(desk.config.digest_dir, "UTC", (), (watch.name, watch.query))
+    store.save_export(replace(edition, events=quay_only, also=(), sections=()))
+    desk.forget("quay")
+    assert "quay" not in sites_in(path)
