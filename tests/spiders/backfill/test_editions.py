@@ -19,6 +19,7 @@ from tests.support.inline_crawl import inline_workers
 
 pytestmark = pytest.mark.slow
 HOUR = timedelta(hours=1)
+PROMOTION = "Our new series about couples who file for divorce begins in Canada on Sunday at nine in the evening."
 
 
 @pytest.fixture
@@ -33,6 +34,11 @@ def copy_page(page, hours, edition="ca"):
 
 def with_sentence(page, sentence="Readers in Canada can watch the whole programme on Sunday evening at eight."):
     return replace(page, body=page.body.replace(b"</article>", f"<p>{sentence}</p></article>".encode()))
+
+
+def with_canonical_link(page):
+    link = f'<link rel="canonical" href="{page.url}"><title>'
+    return replace(page, body=page.body.replace(b"<title>", link.encode()))
 
 
 def stored_and_replayed(config):
@@ -277,23 +283,50 @@ def test_an_edition_that_lags_behind_undoes_no_rewrite(config, opening):
 def test_an_edition_with_another_line_is_a_second_story_and_no_silent_edit(config, hours, declares_original):
     page = make_numbered_post(IN_HOSPITAL)
     if declares_original:
-        link = f'<link rel="canonical" href="{page.url}"><title>'
-        page = replace(page, body=page.body.replace(b"<title>", link.encode()))
-    line = "Our new series about couples who file for divorce begins in Canada on Sunday at nine in the evening."
-    edition = with_sentence(copy_page(page, hours), line)
+        page = with_canonical_link(page)
+    edition = with_sentence(copy_page(page, hours), PROMOTION)
     recheck = replace(edition, fetched=edition.fetched + HOUR, is_backfill=False)
     for step in (page, edition, recheck):
         process_pages(config, step)
     for stories in stored_and_replayed(config):
-        assert {story.url: line in story.body for story in stories} == {page.url: False, edition.url: True}
+        assert {story.url: PROMOTION in story.body for story in stories} == {page.url: False, edition.url: True}
         assert not any(story.edits for story in stories)
 
 
 def test_a_correction_in_an_edition_that_declares_the_original_is_stored(config):
-    page = make_numbered_post(IN_HOSPITAL)
-    link = f'<link rel="canonical" href="{page.url}"><title>'
-    page = replace(page, body=page.body.replace(b"<title>", link.encode()))
+    page = with_canonical_link(make_numbered_post(IN_HOSPITAL))
     notice = "Correction: An earlier version of this story wrongly said that she was arrested."
     process_pages(config, page)
     process_pages(config, with_sentence(copy_page(page, 2), notice))
     assert [notice.kind for story in list_stored_stories(config) for notice in story.notices] == ["correction"]
+
+
+@pytest.mark.parametrize("declares_original", [False, True])
+def test_an_edition_that_drops_its_own_line_is_no_edit_of_the_original(config, declares_original):
+    page = make_numbered_post(IN_HOSPITAL)
+    if declares_original:
+        page = with_canonical_link(page)
+    process_pages(config, page)
+    process_pages(config, with_sentence(copy_page(page, 2), PROMOTION))
+    process_pages(config, replace(copy_page(page, 5), is_backfill=False))
+    for stories in stored_and_replayed(config):
+        (original,) = [story for story in stories if story.url == page.url]
+        assert not original.edits
+        assert not any(PROMOTION in story.body for story in stories)
+
+
+def test_a_replay_of_an_edition_that_came_before_its_original_is_no_edit(config):
+    page = with_canonical_link(make_numbered_post(IN_HOSPITAL))
+    process_pages(config, with_sentence(copy_page(page, 0), PROMOTION))
+    process_pages(config, replace(page, fetched=page.fetched + HOUR, is_backfill=True))
+    for stories in stored_and_replayed(config):
+        assert not any(story.edits for story in stories)
+
+
+def test_a_takedown_counts_the_edition_that_it_leaves(config):
+    page = make_numbered_post(IN_HOSPITAL)
+    process_pages(config, page)
+    process_pages(config, copy_page(make_numbered_post(DIES, DEATH), 30))
+    with closing(open_index(config.index)) as index:
+        result = take_down(config, index, Takedown(page.url, False, FETCHED + 50 * HOUR, "ada", ""))
+    assert (result.stories, result.copies) == (1, 1)
