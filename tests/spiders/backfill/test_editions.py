@@ -330,3 +330,13 @@ def test_a_takedown_counts_the_edition_that_it_leaves(config):
     with closing(open_index(config.index)) as index:
         result = take_down(config, index, Takedown(page.url, False, FETCHED + 50 * HOUR, "ada", ""))
     assert (result.stories, result.copies) == (1, 1)
+
+
+def test_a_rewritten_post_whose_old_url_declares_the_new_one_is_one_story(config):
+    title = "Ruben Saltmarsh taken to clinic after accident while filming"
+    page, rewritten = make_numbered_post(IN_HOSPITAL), make_numbered_post(title)
+    at_new_url = with_canonical_link(replace(rewritten, url="https://quay.example/news/418730/saltmarsh-in-clinic"))
+    process_pages(config, page)
+    process_pages(config, replace(at_new_url, fetched=page.fetched + 2 * HOUR))
+    process_pages(config, replace(at_new_url, url=page.url, fetched=page.fetched + 4 * HOUR))
+    assert [story.title for story in list_stored_stories(config)] == [title]
