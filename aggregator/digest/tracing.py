@@ -179,10 +179,10 @@ def _may_fit(candidate: TracedFile, news: FileNews) -> bool:
     if _is_settled_by_name(candidate):
         return True
     # A stored digest may have been updated or composed again. That changes its news of other days, and which of the
-    # stories that it covers are shown. The digest of a period doesn't record which stories it covers.
+    # stories that it covers are shown.
     covered_ids = load_stored(candidate.record).told
     of_its_period = [story for story in other_news if edition.start <= story.time < edition.until]
-    if covered_ids and any(story.id not in covered_ids for story in of_its_period):
+    if any(story.id not in covered_ids for story in of_its_period):
         return False
     return news.shares_news(edition) or bool(candidate.source.query)  # editors may have hidden all its stories
 

@@ -347,7 +347,7 @@ def test_a_restored_file_is_still_traced_by_its_record(desk, tmp_path):
     assert sites_in(moved_dir / path.name) == {"reef"}
 
 
-def test_a_file_of_several_days_is_cleaned_although_its_stored_digest_has_lost_an_event(desk):
+def test_a_file_of_several_days_is_named_if_its_stored_digest_has_lost_an_event(desk):
     watch = get_watch(desk.index, "client")
     edition = desk.service.export(FRIDAY - DAY, FRIDAY, save=True, watch=watch)
     path = desk.config.digest_dir / file_name(edition, "markdown")
@@ -356,5 +356,6 @@ def test_a_file_of_several_days_is_cleaned_although_its_stored_digest_has_lost_a
     quay_only = tuple(event for event in edition.events if event.id == STORIES["quay"].id)
     store = DigestStore(desk.config.digest_dir, "UTC", (), (watch.name, watch.query))
     store.save_export(replace(edition, events=quay_only, also=(), sections=()))
-    desk.forget("quay")
-    assert "quay" not in sites_in(path)
+    with pytest.raises(BadInput, match=path.name):
+        desk.forget("quay")
+    assert sites_in(path) == {"quay", "pier"}
