@@ -21,6 +21,7 @@ from aggregator.text.wordlists import read_list
 
 STOP_WORDS = read_list(Path(__file__).parent / "data" / "stop_words.txt")
 MAX_TERM_BYTES = 255
+MIN_FUZZY_CHARS = 5  # shorter words are never treated as misspelt
 
 # tantivy's simple tokenizer is ten times as fast as its regex tokenizer, but splits at all punctuation. So a joiner
 # inside a word ("o'brien", "u.s", "2,000") is escaped as a modifier letter that ordinary text does not contain.
@@ -179,6 +180,13 @@ def replace_surrogates(text: str) -> str:
     except UnicodeEncodeError:
         return text.encode(errors="replace").decode()
     return text
+
+
+def allowed_edits(text: str) -> int:
+    """How many mistakes are corrected in a word. None are in a short word or in several words."""
+    if " " in text or len(text) < MIN_FUZZY_CHARS:
+        return 0
+    return 1 if len(text) < 8 else 2
 
 
 def fuzzy_matches(pattern: str, vocabulary: Iterable[str], edits: int) -> Iterator[str]:

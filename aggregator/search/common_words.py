@@ -15,9 +15,16 @@ from rapidfuzz.distance import OSA
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
 from aggregator.query import states
-from aggregator.query.analysis import fuzzy_matches, prepare_text, stem, word_analyzer, words
+from aggregator.query.analysis import (
+    MIN_FUZZY_CHARS,
+    allowed_edits,
+    fuzzy_matches,
+    prepare_text,
+    stem,
+    word_analyzer,
+    words,
+)
 from aggregator.query.nodes import Between, Everything, Exact, Not, all_of
-from aggregator.search.ranking import MIN_FUZZY_CHARS, allowed_edits
 from aggregator.store.entries import MAX_VALUE_BYTES, update_entry
 
 log = logging.getLogger(__name__)

@@ -9,7 +9,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from aggregator.query.analysis import stems, words
+from aggregator.query.analysis import MIN_FUZZY_CHARS as MIN_FUZZY_CHARS
+from aggregator.query.analysis import allowed_edits, stems, words
 from aggregator.query.nodes import (
     And,
     Best,
@@ -51,7 +52,6 @@ RUN_WORDS, MAX_RUNS = 3, 10
 GALLERY = 3.0  # the story is a gallery, if photos are asked for
 MAX_WEIGHTED_GROUP = 4  # in larger groups, the salience of each member is ignored
 MAX_WEIGHTED_LIST = 20  # and in longer lists, because it takes ten clauses a person
-MIN_FUZZY_CHARS = 5  # shorter words are never treated as misspelt
 PHOTO = "photo"
 RECENCY_LABEL = "how new it is"  # in the explanation of a score
 
@@ -130,13 +130,6 @@ def prefer_word_order(typed: Sequence[str]) -> Iterator[Node]:
 def match_happening(kind: str, words: Node) -> Node:
     """Stories that have a happening. Those that report it as news score highest, then those with these words."""
     return Preferring(Constant(Exact("happening", kind), HAPPENING), (Constant(match_news(kind), NEWS), words))
-
-
-def allowed_edits(text: str) -> int:
-    """How many mistakes are corrected in a word. None are in a short word or in several words."""
-    if " " in text or len(text) < MIN_FUZZY_CHARS:
-        return 0
-    return 1 if len(text) < 8 else 2
 
 
 def allow_misspelling(text: str, node: Node, corrections: Sequence[str] = ()) -> Node:

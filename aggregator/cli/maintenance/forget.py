@@ -21,6 +21,7 @@ from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.target import unblock_pages
+from aggregator.operations.takedown.unfinished import delete_unfinished
 from aggregator.pipeline.crawl import site_names
 from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.query.nodes import Exact
@@ -118,6 +119,8 @@ def _print_spared(counts_by_site: Mapping[str, int]) -> None:
 
 def _undo_takedown(index: Index, takedown: Takedown) -> None:
     lifted = lift_takedown(index, takedown.what, takedown.at, takedown.by, takedown.reason)
+    if lifted.is_site:
+        delete_unfinished(index, lifted.what)
     unblock_pages(index, lifted)
     print_message(f"{lifted.what} may be crawled again")
 
