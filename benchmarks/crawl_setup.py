@@ -42,6 +42,7 @@ class CrawlSetup:
     def _add_page(self, page: labelled.LabelledPage, site: str, copy: int, *, is_scored: bool) -> None:
         parts = urlsplit(page.url)
         path = f"/{page.id}-{copy}{quote(parts.path, safe='/%') or '/'}"  # quoted, as clients request it
+        path = path.removesuffix(".")  # Scrapy requests "/a/." as "/a/"
         file = self.folder / f"{page.id}-{copy}.html"
         file.write_bytes(page.html.replace(b"<p>", b"<p>Copy %d. " % copy, 1) if copy else page.html)
         self.sites[site][path] = str(file)
