@@ -1,13 +1,14 @@
-"""Writes files atomically, and opens input that may be compressed or come from standard input."""
+"""Writes files atomically and durably, and opens input that may be compressed or come from standard input."""
 
 import codecs
+import errno
 import gzip
 import os
 import shutil
 import sys
 import tempfile
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import BinaryIO
 
@@ -17,6 +18,7 @@ STDIN = Path("-")
 GZIP_MAGIC = b"\x1f\x8b"
 GZIP_SUFFIX = ".gz"
 _ADVICE = "free some disk space, or choose another path"
+_CANNOT_FLUSH = (errno.EINVAL, errno.ENOTSUP, errno.ENOSYS, errno.EBADF)  # answers of file systems without that call
 
 
 def save(path: Path, pieces: Iterable[str] | bytes) -> None:
@@ -32,25 +34,67 @@ def save(path: Path, pieces: Iterable[str] | bytes) -> None:
         with report_write_errors(path, _ADVICE), path.open("wb") as device:
             _write(device, pieces)
         return
+    with report_write_errors(path, _ADVICE), ExitStack() as stack:
+        with report_write_errors(path, "choose another path"):
+            temporary = stack.enter_context(replace_file(path))
+        with temporary.open("wb") as file:
+            is_compressed = isinstance(pieces, bytes) and pieces.startswith(GZIP_MAGIC)
+            if path.suffix.lower() == GZIP_SUFFIX and not is_compressed:
+                with gzip.GzipFile(path.stem, "wb", fileobj=file, mtime=0) as compressed:
+                    _write(compressed, pieces)
+            else:
+                _write(file, pieces)
+
+
+@contextmanager
+def replace_file(path: Path, *, mode: int = 0o666, temporary: Path | None = None) -> Iterator[Path]:
+    """Yield an empty file to fill and close. It then becomes *path*, and survives a power cut. Raises OSError.
+
+    If the block raises, the file is deleted and *path* stays as it was. Missing folders are created.
+
+    mode: the permissions, to which the umask applies.
+    temporary: a fixed name for the file, if the caller must recognise what a killed process has left.
+    """
+    temporary = temporary or path.with_name(f".{path.name[:50]}.{os.urandom(6).hex()}.part")
+    make_folder(path.parent)
+    temporary.unlink(missing_ok=True)
+    temporary.touch(mode, exist_ok=False)
     try:
-        path.parent.mkdir(parents=True, exist_ok=True)
-        handle, name = tempfile.mkstemp(prefix=f".{path.name[:100]}.", dir=path.parent)
-    except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be written ({error.strerror}); choose another path") from error
-    temporary = Path(name)
-    try:
-        with report_write_errors(path, _ADVICE):
-            with open(handle, "wb") as file:
-                is_compressed = isinstance(pieces, bytes) and pieces.startswith(GZIP_MAGIC)
-                if path.suffix.lower() == GZIP_SUFFIX and not is_compressed:
-                    with gzip.GzipFile(path.stem, "wb", fileobj=file, mtime=0) as compressed:
-                        _write(compressed, pieces)
-                else:
-                    _write(file, pieces)
-            temporary.chmod(0o666 & ~_umask())
-            temporary.replace(path)
+        yield temporary
+        move_durably(temporary, path)
     finally:
         temporary.unlink(missing_ok=True)
+
+
+def move_durably(source: Path, target: Path) -> None:
+    """Rename a file or a folder, and wait until that is on the disk. Raises OSError."""
+    flush_to_disk(source)  # first, or a power cut could leave the new name without the content
+    source.replace(target)
+    flush_to_disk(target.parent)
+
+
+def make_folder(folder: Path, mode: int = 0o777) -> None:
+    """Create a folder and its parents if they are missing, so that they survive a power cut. Raises OSError."""
+    missing = [path for path in (folder, *folder.parents) if not path.exists()]
+    folder.mkdir(mode, parents=True, exist_ok=True)
+    for path in missing:
+        flush_to_disk(path.parent)
+
+
+def flush_to_disk(path: Path) -> None:
+    """Wait until the content of a file, or the names in a folder, are on the disk. Raises OSError.
+
+    It is no error if that is impossible, as on some network shares, or in a folder that may be written but not read.
+    """
+    with suppress(PermissionError):
+        descriptor = os.open(path, os.O_RDONLY)
+        try:
+            os.fsync(descriptor)
+        except OSError as error:
+            if error.errno not in _CANNOT_FLUSH:
+                raise
+        finally:
+            os.close(descriptor)
 
 
 @contextmanager
@@ -68,12 +112,6 @@ def _write(file: BinaryIO | gzip.GzipFile, pieces: Iterable[str] | bytes) -> Non
         return
     for piece in pieces:
         file.write(piece.encode("utf-8", "replace"))
-
-
-def _umask() -> int:
-    mask = os.umask(0)
-    os.umask(mask)
-    return mask
 
 
 @contextmanager

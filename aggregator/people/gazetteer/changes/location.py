@@ -9,7 +9,7 @@ import os
 import shutil
 from pathlib import Path
 
-from aggregator.text.files import save
+from aggregator.text.files import replace_file, save
 
 log = logging.getLogger(__name__)
 
@@ -33,8 +33,8 @@ def move_if_read_only(people_file: Path) -> None:
         return
     imports = target / journal.with_suffix(".imports").name
     for path in journal.with_suffix(".imports").glob("*"):
-        imports.mkdir(parents=True, exist_ok=True)
-        shutil.copyfile(path, imports / path.name)
+        with replace_file(imports / path.name) as temporary:
+            shutil.copyfile(path, temporary)
     save(target / journal.name, journal.read_bytes() if journal.exists() else b"")  # last: it makes the copy count
     log.info("%s is read-only, so the journal of people continues in %s", journal.parent, target)
 

@@ -1,6 +1,5 @@
 """Runs an import: reads the file, saves the new data next to the journal, and adds a journal entry."""
 
-import os
 from collections.abc import Callable, Iterable
 from datetime import datetime
 from pathlib import Path
@@ -17,6 +16,7 @@ from aggregator.people.gazetteer.imports.importing import ImportReport, plan_imp
 from aggregator.people.gazetteer.imports.lookup import PeopleLookup
 from aggregator.people.gazetteer.notation import slug
 from aggregator.text import jsonlines
+from aggregator.text.files import replace_file
 
 DEFAULT_MIN_SITELINKS = 20  # about 60,000 entertainers and athletes have this many Wikipedia articles
 
@@ -59,19 +59,16 @@ def import_people(
 
 def _write_people(path: Path, people: Iterable[ImportedPerson]) -> None:
     """Write the file atomically. No file is created if there are no people."""
+    lines = (f"{jsonlines.dump(to_dict(person))}\n" for person in people)
     temporary = path.with_suffix(".part")
     try:
-        path.parent.mkdir(parents=True, exist_ok=True)
-        with temporary.open("w", encoding="utf-8", errors="replace") as file:
-            for person in people:
-                file.write(f"{jsonlines.dump(to_dict(person))}\n")
-            file.flush()
-            os.fsync(file.fileno())
-        if temporary.stat().st_size:
-            temporary.replace(path)
+        first_line = next(lines, None)
+        if first_line is None:
+            return
+        with replace_file(path, temporary=temporary), temporary.open("w", encoding="utf-8", errors="replace") as file:
+            file.write(first_line)
+            file.writelines(lines)
     except OSError as error:
         raise BadInput(
             f"Could not write {str(path)!r}: {error.strerror}. Check the free disk space and the permissions"
         ) from error
-    finally:
-        temporary.unlink(missing_ok=True)
