@@ -56,6 +56,7 @@ def move_to_new_file(folder: Path, ids: Collection[str]) -> Path:
     try:
         for quarantined in unique_pages:
             writer.write(quarantined.page, quarantined.error)
+        writer.flush()  # before the only other copies go
         _remove(pages)
     finally:
         writer.close(is_done=False)

@@ -12,6 +12,7 @@ from aggregator.archive.packed import PackedReader, copy_range
 from aggregator.archive.rewriting import REMOVAL_SUFFIX, write_atomically
 from aggregator.archive.runs import ArchivedPage
 from aggregator.errors import ArchiveFull
+from aggregator.text.files import flush_to_disk
 
 log = logging.getLogger(__name__)
 SUFFIX = REMOVAL_SUFFIX  # of the temporary copy that will replace a file
@@ -50,6 +51,7 @@ def _remove_from_locked_file(path: Path, file: BinaryIO, is_unwanted: PageFilter
         _rewrite(path, file, wanted, unwanted)
     else:
         path.unlink()
+        flush_to_disk(path.parent)
     log.info("removed from the archive pages=%d path=%s", len(unwanted), path)
     return len(unwanted)
 

@@ -1,12 +1,12 @@
 """Replaces archive files atomically, and deletes the temporary files that killed processes have left."""
 
-import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import BinaryIO
 
 from aggregator.archive import runs
+from aggregator.text.files import replace_file
 
 COMPACTION_SUFFIX, REMOVAL_SUFFIX = ".joining", ".part"  # of their temporary files
 
@@ -15,17 +15,8 @@ COMPACTION_SUFFIX, REMOVAL_SUFFIX = ".joining", ".part"  # of their temporary fi
 def write_atomically(path: Path, suffix: str) -> Iterator[BinaryIO]:
     """Yield a temporary file. Unless the block raises, it is then safely on the disk as *path*."""
     temporary = path.with_name(path.name + suffix)
-    try:
-        with temporary.open("w+b") as file:
-            yield file
-            file.flush()
-            os.fsync(file.fileno())
-        temporary.replace(path)
-    except BaseException:
-        temporary.unlink(missing_ok=True)
-        raise
-    with runs.open_directory(path.parent) as directory:
-        os.fsync(directory)
+    with replace_file(path, temporary=temporary), temporary.open("w+b") as file:
+        yield file
 
 
 def delete_leftovers(folder: Path) -> None:

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from aggregator.channels.message import Message, NotDelivered
 from aggregator.text import jsonlines
+from aggregator.text.files import flush_to_disk, make_folder
 
 
 def append(message: Message, folder: Path) -> None:
@@ -14,9 +15,11 @@ def append(message: Message, folder: Path) -> None:
     path = folder / f"{message.series}.jsonl"
     line = f"{jsonlines.dump(message.record)}\n".encode()
     try:
-        folder.mkdir(parents=True, exist_ok=True)
+        make_folder(folder)
         with path.open("ab+") as file:
             fcntl.flock(file, fcntl.LOCK_EX)
+            if not file.tell():  # a new file
+                flush_to_disk(folder)
             _append_line(file.fileno(), line)
     except OSError as error:
         is_full = error.errno in (errno.ENOSPC, errno.EDQUOT)

@@ -34,9 +34,13 @@ class FailedPages:
         message = "the pipeline %s failed; its traceback is logged only for the first page, which is %s"
         log.error(message, pipeline, page.url, exc_info=error)
 
+    @property
+    def path(self) -> Path | None:
+        """The quarantine file, or None if no page was quarantined."""
+        return self._file.path if self._file else None
+
     def close(self) -> Path | None:
         """Close the quarantine file and return its path, or None if no page was quarantined."""
-        if self._file is None:
-            return None
-        self._file.close(is_done=False)
-        return self._file.path
+        if self._file:
+            self._file.close(is_done=False)
+        return self.path

@@ -9,7 +9,7 @@ from aggregator.archive.runs import ArchiveWriter
 from aggregator.config import Config
 from aggregator.custom_fields import with_custom
 from aggregator.drops import Drop, Gone, SearchRefused, TakedownRequested
-from aggregator.errors import AggregatorError
+from aggregator.errors import AggregatorError, ArchiveFull
 from aggregator.fetch.content_signals import SEARCH
 from aggregator.index import Index
 from aggregator.model import Page, PageRecord, Rejection, Story
@@ -166,10 +166,22 @@ class RunPages:
 
     def close_files(self, *, is_done: bool) -> None:
         """Close the files, and let the gate remove the pages from them that were taken down in the meantime."""
-        files = []
+        index_answers = self._run.error is None
+        files = [self.failed.path] if self.failed.path else []
+        try:
+            self.failed.close()  # first, because no crawl returns to an archive file that is done
+        except ArchiveFull as error:
+            self._report_unsaved(error)
+            is_done = False
         if self.archive:
-            self.archive.close(is_done=is_done)
+            try:
+                self.archive.close(is_done=is_done)
+            except ArchiveFull as error:
+                self._report_unsaved(error)
             files.append(self.archive.path)
-        if quarantine_file := self.failed.close():
-            files.append(quarantine_file)
-        self.gate.close(files, index_answers=self._run.error is None)
+        self.gate.close(files, index_answers=index_answers)
+
+    def _report_unsaved(self, error: ArchiveFull) -> None:
+        """Let the run fail without raising, because it must still release its leases."""
+        log.error("%s", error)
+        self._run.error = self._run.error or error

@@ -11,6 +11,7 @@ from aggregator.errors import BadInput
 from aggregator.search.sites import normalise_name
 from aggregator.spiders.discovery.candidates import SourceCandidates
 from aggregator.spiders.discovery.platforms import SHARED_HOSTS, is_shared, outlet_domain
+from aggregator.text.files import flush_to_disk
 from aggregator.text.urls import canonical, site_of
 
 _NAME = re.compile(r"[a-z][a-z0-9]{1,30}")
@@ -137,6 +138,8 @@ def write_spider(folder: Path, name: str, source: str) -> Path:
     try:
         with path.open("x", encoding="utf-8") as file:
             file.write(source)
+        flush_to_disk(path)
+        flush_to_disk(folder)
     except FileExistsError:
         raise BadInput(f"{str(path)!r} already exists; choose another name with --name, or edit the file") from None
     except OSError as error:

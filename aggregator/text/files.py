@@ -81,6 +81,12 @@ def make_folder(folder: Path, mode: int = 0o777) -> None:
         flush_to_disk(path.parent)
 
 
+def flush_tree(folder: Path) -> None:
+    """Wait until a new folder is on the disk, with all that is in it. Raises OSError."""
+    for path in (*folder.rglob("*"), folder, folder.parent):
+        flush_to_disk(path)
+
+
 def flush_to_disk(path: Path) -> None:
     """Wait until the content of a file, or the names in a folder, are on the disk. Raises OSError.
 

@@ -17,6 +17,7 @@ from aggregator.fetch.identity import user_agent
 from aggregator.index.elastic.address import ElasticAddress
 from aggregator.index.open import is_server_address
 from aggregator.sites.catalogue import load_news_spiders
+from aggregator.text.files import flush_tree, report_write_errors
 from aggregator.text.machine_zone import describe_zone_mismatch
 from aggregator.watch.hours import normalise_timezone
 
@@ -79,7 +80,10 @@ def create_project(
     contact = contact.strip()
     user_agent(contact)  # rejects one that cannot be sent
     modules = () if empty else _spider_modules(sites or (), languages or ())
-    print_lines(map(str, project.write(folder, modules, contact=contact, timezone=timezone, index=index)))
+    paths = project.write(folder, modules, contact=contact, timezone=timezone, index=index)
+    with report_write_errors(folder):
+        flush_tree(folder)
+    print_lines(map(str, paths))
     _explain_credentials(index)
     if mismatch := describe_zone_mismatch(timezone):
         print_message(mismatch)

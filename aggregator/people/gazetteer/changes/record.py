@@ -17,6 +17,7 @@ from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer.changes import location
 from aggregator.people.gazetteer.changes.operations import KINDS, Operation, Undo
 from aggregator.text import jsonlines
+from aggregator.text.files import flush_to_disk, make_folder
 
 MAX_REASON_CHARS = 1000
 MAX_ERROR_CHARS = 200
@@ -100,6 +101,8 @@ def append_entry(path: Path, entry: JournalEntry) -> None:
     try:
         with path.open("a+b", buffering=0) as file:
             size = file.seek(0, os.SEEK_END)
+            if not size:  # a new file
+                flush_to_disk(path.parent)
             file.seek(max(0, size - 1))
             if file.read(1) not in (b"", b"\n"):  # a crash left the last line incomplete
                 line = b"\n" + line
@@ -120,7 +123,7 @@ def append_entry(path: Path, entry: JournalEntry) -> None:
 def locked(path: Path) -> Iterator[None]:
     """Hold an exclusive lock on the journal's directory. Raises BadInput if it cannot be created or opened."""
     try:
-        path.parent.mkdir(parents=True, exist_ok=True)
+        make_folder(path.parent)
         descriptor = os.open(path.parent, os.O_RDONLY)
     except OSError as error:
         raise BadInput(
