@@ -2,7 +2,6 @@
 
 import errno
 import json
-import os
 import shutil
 import sqlite3
 import stat
@@ -27,7 +26,7 @@ from aggregator.operations.backup.creating import (
 )
 from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
 from aggregator.people.gazetteer.changes.location import fallback_directory
-from aggregator.text.files import report_write_errors
+from aggregator.text.files import flush_to_disk, make_folder, replace_file, report_write_errors
 
 Targets = Mapping[Path, str]  # for each place that is restored, the name of its file in the backup
 
@@ -35,6 +34,7 @@ MAX_REPORTED_PROBLEMS = 5
 PROJECT_MARK = "project/scrapy.cfg"
 # In ARCHIVE_DIR during a restore. The files alone would not tell its leftovers from a project that was just backed up.
 UNFINISHED_MARK = ".restoring"
+SQLITE_SUFFIXES = ("-wal", "-shm", "-journal")  # SQLite applies such files to any database of the same name
 
 
 def find_latest_backup(folder: Path) -> Path:
@@ -86,12 +86,15 @@ def restore(folder: Path, manifest: Manifest, config: Config) -> None:
     unfinished_mark = config.archive_dir / UNFINISHED_MARK
     _check_targets_are_free(manifest, config, targets if unfinished_mark.exists() else {})
     with report_write_errors(unfinished_mark):
-        config.archive_dir.mkdir(parents=True, exist_ok=True)
+        make_folder(config.archive_dir)
         unfinished_mark.touch()
+        flush_to_disk(config.archive_dir)
     _copy_missing_files(folder, targets)
     if KEY_VALUES_PATH in manifest.files:
         _restore_key_values(json.loads((folder / KEY_VALUES_PATH).read_bytes()), config)
-    unfinished_mark.unlink(missing_ok=True)
+    with report_write_errors(unfinished_mark):
+        unfinished_mark.unlink(missing_ok=True)
+        flush_to_disk(config.archive_dir)
 
 
 def _data_targets(manifest: Manifest, config: Config) -> Targets:
@@ -116,13 +119,26 @@ def _check_targets_are_free(manifest: Manifest, config: Config, begun: Targets) 
     def has_own_data(paths: Iterable[Path]) -> bool:
         return any(path.is_file() and not _is_restored(path, begun, manifest) for path in paths)
 
-    if DATABASE_PATH in manifest.files and has_own_data([_database_target(config)]):
-        raise BadInput(f"INDEX: {config.index} already exists; remove it, or set a new folder")
+    if DATABASE_PATH in manifest.files:
+        database = _database_target(config)
+        if has_own_data([database]):
+            raise BadInput(f"INDEX: {config.index} already exists; move it away, or set a new folder")
+        _check_no_sqlite_leftovers(database)
     if has_own_data(runs.list_files(config.archive_dir, INCOMING, DONE, QUARANTINE)):
-        raise BadInput(f"ARCHIVE_DIR: {str(config.archive_dir)!r} is not empty; remove it, or set a new folder")
+        raise BadInput(f"ARCHIVE_DIR: {str(config.archive_dir)!r} is not empty; move it away, or set a new folder")
     stored_digests = (path for path in (config.digest_dir / FOLDER).rglob("*") if path.suffix != PARTIAL_SUFFIX)
     if has_own_data(stored_digests):
-        raise BadInput(f"DIGEST_DIR: {str(config.digest_dir)!r} has digests; remove them, or set a new folder")
+        raise BadInput(f"DIGEST_DIR: {str(config.digest_dir)!r} has digests; move them away, or set a new folder")
+
+
+def _check_no_sqlite_leftovers(database: Path) -> None:
+    for suffix in SQLITE_SUFFIXES:
+        leftover = database.with_name(database.name + suffix)
+        if leftover.exists():
+            raise BadInput(
+                f"INDEX: {str(leftover)!r} is left from an earlier database, and could damage the restored one; "
+                f"stop the program and move the whole folder {str(database.parent)!r} away, or set a new folder"
+            )
 
 
 def _is_restored(path: Path, targets: Targets, manifest: Manifest) -> bool:
@@ -155,23 +171,25 @@ def _copy_missing_files(folder: Path, targets: Targets) -> None:
         with report_write_errors(target):
             if target.exists():
                 continue
-            target.parent.mkdir(parents=True, exist_ok=True)
-            try:
+            with replace_file(target, temporary=partial):
                 shutil.copy2(folder / name, partial)
                 if name == DATABASE_PATH:
-                    _forget_processes(partial)
-                os.replace(partial, target)
-            finally:
-                partial.unlink(missing_ok=True)
+                    _detach_database(partial)
 
 
-def _forget_processes(database: Path) -> None:
-    """Delete the entries of the processes that ran during the backup, or the copy would report that they have died."""
+def _detach_database(database: Path) -> None:
+    """Let a copy of the database forget what belongs to the original.
+
+    It would report that the processes which ran during the backup have died. It would also trust the original's
+    full-text index, if that is still in the folder, although it has the changes that were made since.
+    """
     database.chmod(database.stat().st_mode | stat.S_IWUSR)  # the backup may be write-protected
     try:
         with closing(sqlite3.connect(database)) as db, db:
             db.execute("PRAGMA journal_mode = MEMORY")  # after a crash, the file is copied again
             db.executemany("DELETE FROM register WHERE kind = ?", [(kind,) for kind in PROCESS_KINDS])
+            for fulltext in database.parent.glob("fulltext-*"):
+                db.execute("UPDATE fulltext SET name = '' WHERE name = ?", (fulltext.name,))
     except sqlite3.Error as error:
         raise OSError(errno.EIO, str(error)) from error
 
@@ -182,8 +200,8 @@ def _partial_path(target: Path) -> Path:
 
 def _check_database(path: Path) -> list[str]:
     try:
-        with closing(sqlite3.connect(f"file:{path}?mode=ro&immutable=1", uri=True)) as db:
-            results = [str(row[0]) for row in db.execute("PRAGMA quick_check(3)")]
+        with closing(sqlite3.connect(f"{path.absolute().as_uri()}?mode=ro&immutable=1", uri=True)) as db:
+            results = [str(row[0]) for row in db.execute("PRAGMA integrity_check(3)")]
     except sqlite3.Error as error:
         results = [str(error)]
     return [f"{DATABASE_PATH}: {result}" for result in results if result != "ok"]

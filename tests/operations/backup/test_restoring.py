@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
@@ -21,6 +22,8 @@ from aggregator.query.nodes import Everything, Words
 from tests.support.archive_runs import make_numbered_page
 from tests.support.backends import temporary_server_index
 from tests.support.backups import NOW, make_config_in
+from tests.support.power_cuts import FlushedDisk
+from tests.support.stories import make_story
 
 
 @pytest.fixture
@@ -261,3 +264,55 @@ def test_the_index_of_a_write_protected_backup_is_restored_writable(
     restore(backup.path, backup.manifest, make_config_in(tmp_path / "other"))
     (database,) = (tmp_path / "other").rglob("record.sqlite")
     assert database.stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.usefixtures("data_dir")
+def test_a_backup_survives_a_power_cut(
+    config: Config, index: Index, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    disk = FlushedDisk(tmp_path, monkeypatch)
+    for days in (0, 1):  # the second has links
+        backup = create_backup(index, config, tmp_path / "new" / "backups", NOW + timedelta(days=days))
+        assert disk.find_losses(backup.path) == []
+
+
+def test_a_restore_survives_a_power_cut(backup: BackupResult, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    disk = FlushedDisk(tmp_path, monkeypatch)
+    restore_project(backup.path, backup.manifest, tmp_path / "other")
+    restore(backup.path, backup.manifest, make_config_in(tmp_path / "other"))
+    assert disk.find_losses(tmp_path / "other") == []
+
+
+@pytest.mark.parametrize("name", ["record.sqlite-wal", "record.sqlite-shm", "record.sqlite-journal"])
+def test_a_leftover_of_another_database_is_refused_and_kept(backup: BackupResult, tmp_path: Path, name: str) -> None:
+    config = make_config_in(tmp_path / "other")
+    leftover = Path(config.index.removeprefix("embedded:"), name)
+    leftover.parent.mkdir(parents=True)
+    leftover.write_bytes(b"later changes")
+    with pytest.raises(BadInput, match=f"INDEX: .*{name}.* move the whole folder"):
+        restore(backup.path, backup.manifest, config)
+    assert [path for path in (tmp_path / "other").rglob("*") if path.is_file()] == [leftover]
+
+
+def test_a_leftover_fulltext_index_is_not_used(tmp_path: Path) -> None:
+    config = make_config_in(tmp_path / "other")
+    with closing(open_index(config.index)) as index:
+        index.put([make_story("a", "Zora opens a bakery")])
+        index.refresh()
+        backup = create_backup(index, config, tmp_path / "backups", NOW)
+        index.delete(["a"])
+        index.put([make_story("b", "Zora buys a ferry")])
+    Path(config.index.removeprefix("embedded:"), "record.sqlite").unlink()
+    restore(backup.path, backup.manifest, config)
+    with closing(open_index(config.index)) as index:
+        assert index.search(Search(Words("bakery"))).total == 1
+
+
+@pytest.mark.usefixtures("data_dir")
+def test_a_backup_of_a_damaged_database_is_refused(config: Config, index: Index, tmp_path: Path) -> None:
+    with closing(sqlite3.connect(Path(config.index.removeprefix("embedded:"), "record.sqlite"))) as db, db:
+        db.execute("PRAGMA writable_schema = ON")
+        db.execute("UPDATE sqlite_master SET sql = replace(sql, '(site)', '(id)') WHERE name = 'stories_by_site'")
+    backup = create_backup(index, config, tmp_path / "desk #2", NOW)
+    with pytest.raises(BadInput, match="missing from index stories_by_site"):
+        verify_backup(backup.path)
