@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from aggregator.errors import BadInput, IndexUnavailable
-from aggregator.index.embedded.database import DATABASE_FILE, DISK_FULL_CODES, Database
+from aggregator.index.embedded.database import DAMAGE_ADVICE, DATABASE_FILE, Database, describe_damage, is_damage
 from aggregator.index.embedded.entries import SqliteKeyValueStore
 from aggregator.index.embedded.index import EmbeddedIndex, file_size_bytes
 from aggregator.index.embedded.indexer import FulltextIndexer
 from aggregator.index.embedded.rebuild import FulltextRebuilder
 from aggregator.index.embedded.storage import SqliteStorage
-from aggregator.index.embedded.storage_maintenance import REPLAY_ADVICE, StorageMaintenance, problem_with_examples
+from aggregator.index.embedded.storage_maintenance import StorageMaintenance, problem_with_examples
 from aggregator.index.lost_stories import find_loss
 from aggregator.index.problem import IndexProblem
 
@@ -48,7 +48,7 @@ class EmbeddedMaintenance:
                 on_progress("checking the database for damage")
                 if damage := maintenance.check_integrity():
                     for message in damage:
-                        yield IndexProblem(f"the database is damaged: {' '.join(message.split())[:200]}", REPLAY_ADVICE)
+                        yield IndexProblem(describe_damage(message), DAMAGE_ADVICE)
                     return
                 yield from maintenance.check_consistency()
                 if loss := find_loss(SqliteKeyValueStore(database)):  # in a copy of an index on a server
@@ -56,11 +56,11 @@ class EmbeddedMaintenance:
                 on_progress("reading all stories")
                 fetch_times, mismatched_ids = maintenance.fetch_times()
                 if mismatched_ids:
-                    yield problem_with_examples("stories stored under the wrong id", mismatched_ids, REPLAY_ADVICE)
+                    yield problem_with_examples("stories stored under the wrong id", mismatched_ids, DAMAGE_ADVICE)
         except IndexUnavailable as error:
-            if getattr(error.__cause__, "sqlite_errorcode", None) in DISK_FULL_CODES:
+            if not is_damage(error.__cause__):
                 raise
-            yield IndexProblem(str(error), REPLAY_ADVICE)
+            yield IndexProblem(describe_damage(str(error.__cause__)), DAMAGE_ADVICE)
             return
         yield from self._check_fulltext(fetch_times, on_progress)
 

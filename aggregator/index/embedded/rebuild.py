@@ -12,6 +12,7 @@ from aggregator.index.embedded.fulltext import FulltextIndex, FulltextWriter, Wr
 from aggregator.index.embedded.indexer import LOCK_POLL_S, lock_timeout_s
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
+from aggregator.text.files import flush_to_disk
 
 COMMIT_SIZE = 5_000  # rows; fewer commits give fewer segments
 MAX_FINAL_CHANGES = 500  # so many changed rows are indexed while other writers are locked out
@@ -35,7 +36,7 @@ class FulltextRebuilder:
             except BaseException as error:
                 self._maintenance.stop_tracking()
                 shutil.rmtree(new_index.folder, ignore_errors=True)
-                if isinstance(error, ValueError):  # tantivy reports I/O errors like this
+                if isinstance(error, (OSError, ValueError)):  # tantivy reports I/O errors as ValueError
                     raise IndexUnavailable(
                         f"INDEX: {self._folder}: {error}; the stories are safe, check the free disk space"
                     ) from error
@@ -71,6 +72,7 @@ class FulltextRebuilder:
                 on_progress(f"{count} stories")
             while self._index_changed_rows(writer) > MAX_FINAL_CHANGES:
                 pass
+            flush_to_disk(self._folder)
             self._switch(writer, new_index.folder.name)
         return count
 

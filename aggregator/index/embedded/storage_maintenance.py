@@ -6,7 +6,7 @@ import time
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 
-from aggregator.index.embedded.database import BUSY_TIMEOUT_S, Database
+from aggregator.index.embedded.database import BUSY_TIMEOUT_S, DAMAGE_ADVICE, Database
 from aggregator.index.epoch import to_microseconds
 from aggregator.index.problem import IndexProblem
 
@@ -14,7 +14,7 @@ VACUUM_TIMEOUT_S = 0.75 * BUSY_TIMEOUT_S  # a waiting crawl must not time out
 MIN_FREE_SHARE = 0.02  # a file with fewer free pages is not worth vacuuming
 PROGRESS_INTERVAL = 100  # SQLite instructions between two checks of the clock; copying a row takes three
 MAX_EXAMPLES = 5
-REPLAY_ADVICE = "stop all crawls, and fill a new folder with `aggregator replay --all`"
+REPLAY_ADVICE = DAMAGE_ADVICE  # its name in earlier releases
 
 _CONSISTENCY_CHECKS = {  # problem → query for the ids of the stories that have it
     "duplicates whose original is missing": """
@@ -44,7 +44,7 @@ class StorageMaintenance:
             with self._database.connection() as db:
                 ids = [str(story_id) for (story_id,) in db.execute(f"{select} LIMIT {MAX_EXAMPLES}")]
             if ids:
-                yield problem_with_examples(description, ids, REPLAY_ADVICE)
+                yield problem_with_examples(description, ids, DAMAGE_ADVICE)
 
     def fetch_times(self) -> tuple[dict[int, int], list[str]]:
         """Return the last fetch time of each row, in microseconds, and the ids of rows whose JSON has another id."""

@@ -30,7 +30,7 @@ def test_check_passes_on_an_intact_index_and_gives_advice_on_a_damaged_one(run: 
     result = run("index", "check")
     assert result.returncode == 1
     assert "stories in no cluster: " in result.stdout
-    assert result.stdout.endswith("; stop all crawls, and fill a new folder with `aggregator replay --all`\n")
+    assert "keep this project with its archive, and run `aggregator restore BACKUP`" in result.stdout
 
 
 def test_rebuild_and_compact_print_a_summary(run: CliRunner, index_dir: Path) -> None:

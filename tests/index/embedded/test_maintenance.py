@@ -16,7 +16,7 @@ import pytest
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
-from aggregator.index.embedded.database import BUSY_TIMEOUT_S, Database
+from aggregator.index.embedded.database import BUSY_TIMEOUT_S, DAMAGE_ADVICE, Database
 from aggregator.index.embedded.fulltext import SCHEMA, FulltextIndex
 from aggregator.index.embedded.indexer import FulltextIndexer
 from aggregator.index.embedded.maintenance import EmbeddedMaintenance
@@ -24,6 +24,7 @@ from aggregator.index.embedded.rebuild import FulltextRebuilder
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
 from aggregator.query.nodes import Everything, Words
+from tests.support.power_cuts import FlushedDisk
 from tests.support.stories import day, make_story, make_wire_story
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -260,3 +261,52 @@ def test_a_vacuum_that_times_out_leaves_the_database_intact(folder: Path, monkey
     _, _, is_done = EmbeddedMaintenance(folder).compact_files(ignore_progress)
     assert not is_done
     assert list_problems(folder) == []
+
+
+@pytest.mark.parametrize("start", [0, 4096])
+def test_a_damaged_database_leads_to_the_backup(folder: Path, start: int) -> None:
+    with (folder / "record.sqlite").open("r+b") as file:
+        file.seek(start)
+        file.write(bytes(4096 * 20))
+    with pytest.raises(IndexUnavailable, match=r"is damaged: .* keep this project .* restore .* loses .* takedowns"):
+        EmbeddedIndex(folder)
+    assert {problem.advice for problem in EmbeddedMaintenance(folder).find_problems(ignore_progress)} == {DAMAGE_ADVICE}
+
+
+def test_damage_within_a_story_is_reported(folder: Path) -> None:
+    with edit_database(folder) as db:
+        db.execute("UPDATE stories SET story = substr(story, 1, 50) WHERE id = 's1'")
+    assert list_problems(folder) == ["the database is damaged: malformed JSON"]
+
+
+@pytest.mark.parametrize(
+    ("name", "advice"),
+    [
+        ("SQLITE_BUSY", "wait for"),
+        ("SQLITE_FULL", "free some"),
+        ("SQLITE_CANTOPEN", "writable"),
+        ("SQLITE_READONLY", "writable"),
+    ],
+)
+def test_other_errors_are_no_damage(folder: Path, name: str, advice: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    error = sqlite3.OperationalError("refused")
+    error.sqlite_errorname, error.sqlite_errorcode = name, getattr(sqlite3, name)
+    monkeypatch.setattr(sqlite3, "connect", Mock(side_effect=error))
+    with pytest.raises(IndexUnavailable, match=advice) as failure:
+        list_problems(folder)
+    assert "`aggregator" not in str(failure.value)
+
+
+def test_a_commit_is_flushed_once_before_sqlite_records_it(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    mark_indexed, was_on_disk = SqliteStorage.mark_indexed, []
+
+    def check_and_mark(storage: SqliteStorage, seq: int, name: str) -> bool:
+        was_on_disk.append(disk.keeps_name(tmp_path / name / "meta.json"))
+        return mark_indexed(storage, seq, name)
+
+    monkeypatch.setattr(SqliteStorage, "mark_indexed", check_and_mark)
+    with closing(EmbeddedIndex(tmp_path)) as index:
+        disk = FlushedDisk(tmp_path, monkeypatch)
+        index.put([make_story(f"s{n}") for n in range(5)])
+    assert set(was_on_disk) == {True}
+    assert len(disk.flushes) == len(was_on_disk)
