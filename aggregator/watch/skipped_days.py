@@ -27,11 +27,12 @@ def describe_skipped_days(first_day: date, last_day: date) -> str:
 def report_unsent_days(store: DigestStore, receiver: str, first_due: date, first_sent: date) -> None:
     """Warn of the days from *first_due* on that were too old for a message, unless their digests were empty."""
     days = (first_due + timedelta(days=offset) for offset in range((first_sent - first_due).days))
-    if skipped := [day for day in days if not _was_empty(store, day)]:
+    if skipped := [day for day in days if not was_empty(store, day)]:
         log.warning("%s: it is too late to send %s", receiver, describe_skipped_days(skipped[0], skipped[-1]))
 
 
-def _was_empty(store: DigestStore, day: date) -> bool:
+def was_empty(store: DigestStore, day: date) -> bool:
+    """Return whether a day has a stored digest that can be read, and is empty."""
     try:
         digest = store.load(day)
     except BadInput:

@@ -9,7 +9,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Final, Literal, Self
 
-from aggregator.digest import DigestStore, Edition, Format, file_name
+from aggregator.digest import DigestStore, Edition, Format, StoredDigest, file_name
 from aggregator.digest.own_templates import list_own_formats
 from aggregator.digest.redaction import apply_takedowns
 from aggregator.errors import BadInput
@@ -71,10 +71,17 @@ class DailyFiles:
                 self._states[file_name(edition, "html")] = DailyFileState(DUE)
                 self._warn_of_previews(edition, forms)
                 self._write_formats(edition, self._find_due(edition, forms))
-            elif (stored := self._store.load(day)) and (due := self._find_due(stored.edition, forms)):
+            elif (stored := self._load_stored(day)) and (due := self._find_due(stored.edition, forms)):
                 digest, _ = self._digests.load_uncorrected(day, None, retry_empty=False)
                 self._write_formats(apply_takedowns(self._digests.index, digest.edition), due)
         self._save_states(days)
+
+    def _load_stored(self, day: date) -> StoredDigest | None:
+        try:
+            return self._store.load(day)
+        except BadInput as error:  # this must not stop the digests of other days
+            log.warning("%s", error)
+            return None
 
     def _warn_of_previews(self, edition: Edition, forms: Sequence[Format]) -> None:
         for form in forms:

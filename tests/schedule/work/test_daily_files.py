@@ -10,6 +10,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.digest import Format
 from aggregator.digest.own_templates import BadTemplate
+from aggregator.digest.storage import DigestStore, stored_paths, write_record
 from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.takedown.forget import take_down
@@ -19,6 +20,7 @@ from tests.support.backends import temporary_index
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON
 from tests.support.own_templates import BROKEN, FOOTER, write_template
+from tests.support.power_cuts import FlushedDisk
 from tests.support.watches import NEXT_MORNING, Subscriber, make_outlet_story
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
@@ -156,3 +158,61 @@ def test_the_log_names_a_preview_that_is_not_replaced(desk: Subscriber, tmp_path
     run_job(desk)
     assert preview.read_text("utf-8") == "mine"
     assert f"{preview.name} is older than its digest" in caplog.text
+
+
+def test_without_a_recipient_nothing_is_called_sent(desk: Subscriber) -> None:
+    desk.index.put([QUAY])
+    config = desk.config.model_copy(update={"digest_to": ()})
+    summaries = [write_and_send(desk.index, config, NEXT_MORNING) for _ in range(2)]
+    assert summaries == [f"digest-{FRIDAY}.html", "all are written; the general digest has no recipient"]
+
+
+def empty_the_records(desk: Subscriber) -> list[Path]:
+    paths = stored_paths(desk.config.digest_dir)
+    for path in paths:
+        path.write_bytes(b"")
+    return paths
+
+
+def test_a_damaged_record_stops_no_later_digest(desk: Subscriber, caplog: pytest.LogCaptureFixture) -> None:
+    desk.index.put([QUAY, make_outlet_story("dock", NOON + DAY)])
+    run_job(desk)
+    friday_file(desk, "html").write_text("edited")
+    (record,) = empty_the_records(desk)
+    assert run_job(desk) == NOTHING_TO_DO
+    assert f"digest-{FRIDAY + DAY}.html" in run_job(desk, 1)
+    assert [len(message["digest"]["events"]) for message in desk.messages("digest")] == [1, 1]
+    assert friday_file(desk, "html").read_text() == "edited"
+    assert str(record) in caplog.text
+
+
+def test_an_unsent_day_with_a_damaged_record_is_still_sent(desk: Subscriber, tmp_path: Path) -> None:
+    desk.watch(pace="digest")
+    desk.index.put([QUAY, make_outlet_story("dock", NOON + DAY)])
+    template = write_template(tmp_path, "text", BROKEN)
+    with pytest.raises(NotSent):
+        run_job(desk)
+    template.unlink()
+    records = empty_the_records(desk)
+    run_job(desk, 1)
+    for series in ("digest", "harbour"):
+        assert [len(message["digest"]["events"]) for message in desk.messages(series)] == [2]
+    assert [record.read_bytes() for record in records] == [b"", b""]
+
+
+def test_a_damaged_record_that_the_index_does_not_know_loses_no_story(desk: Subscriber) -> None:
+    desk.index.put([QUAY, make_outlet_story("dock", NOON - DAY)])
+    write_record(DigestStore(desk.config.digest_dir, "UTC").path(FRIDAY - DAY), "")
+    run_job(desk)
+    assert [len(message["digest"]["events"]) for message in desk.messages("digest")] == [2]
+
+
+def test_the_files_and_messages_survive_a_power_cut(
+    desk: Subscriber, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    desk.index.put([QUAY])
+    config = desk.config.model_copy(update={"digest_dir": tmp_path / "digests"})
+    disk = FlushedDisk(tmp_path, monkeypatch)
+    write_and_send(desk.index, config, NEXT_MORNING)
+    assert disk.find_losses(config.digest_dir) == []
+    assert disk.find_losses(tmp_path / "sent") == []

@@ -80,7 +80,7 @@ def test_missing_digests_of_the_last_days_are_written_once(index: Index, config:
     clock.advance(days=3)
     MAINTENANCE_JOBS["digest"](index, config, clock())
     assert list_digest_files() == [f"digest-2026-11-{day}.html" for day in (24, 25, 26, 27)]
-    assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written and sent"
+    assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written; the general digest has no recipient"
 
 
 def test_an_empty_digest_is_written_again_when_stories_of_its_day_have_come(
@@ -92,4 +92,4 @@ def test_an_empty_digest_is_written_again_when_stories_of_its_day_have_come(
     index.put([make_full_story(published=clock() - timedelta(days=1), fetched=clock())])
     assert MAINTENANCE_JOBS["digest"](index, config, clock()) == file.name
     assert "No story from this day" not in file.read_text(encoding="utf-8")
-    assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written and sent"
+    assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written; the general digest has no recipient"
