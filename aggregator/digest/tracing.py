@@ -1,7 +1,9 @@
 """Finds the files in DIGEST_DIR, and the digest from which each was rendered.
 
-A file that is as we wrote it has a record of its source. Any other file was edited, or was written by an earlier
-release. It is compared with that record and with the stored digests that have its name. That can't prove its query, so
+Most files are as we wrote them, and the checksum in their record proves their source. The rest of this module is only
+for files that were edited, or that were written before there were such records.
+
+Such a file is compared with its record and with the stored digests that have its name. That can't prove its query, so
 it is traced to a digest only if it would lose none of its news, and its source then has only the news that it has.
 """
 
@@ -10,7 +12,7 @@ import json
 import os
 import re
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
@@ -63,6 +65,17 @@ class TracedFile:
             save_source(self.record, replace(self.source, checksum=text_checksum(text)))
 
 
+@dataclass(frozen=True, slots=True, order=True)
+class _SourceFit:
+    """How well a digest fits a file. More is better, and each field decides only if those above it are equal."""
+
+    completeness: int  # 0, less one for each item of the digest that the file lacks
+    is_own_record: bool  # an edited file keeps its record
+    share_of_common_links: float
+    has_same_title: bool
+    has_known_query: bool
+
+
 class DigestFolder:
     """The contents of DIGEST_DIR and its subfolders.
 
@@ -93,22 +106,26 @@ class DigestFolder:
         stored = self._list_stored(file)
         return [own_record, *stored] if own_record else stored
 
+    def list_candidates(self, file: Path) -> Iterator[TracedFile]:
+        """Yield a file with each source that it may have, its own record first. This asks nothing of the index."""
+        if record := self._find_own_record(file):
+            with suppress(BadInput):
+                yield TracedFile(file, load_source(record), record, is_own_record=True)
+        for path in self._list_stored(file):
+            with suppress(BadInput):
+                if candidate := self._trace_to_stored(file, path):
+                    yield candidate
+
     def trace(self, file: Path, text: str, returning_ids: Collection[str] = ()) -> TracedFile | None:
         """Return a file with its source, or None if it fits no digest. A damaged record is skipped.
 
         returning_ids: see `FileNews`.
         """
         candidates = []
-        if record := self._find_own_record(file):
-            with suppress(BadInput):
-                own = TracedFile(file, load_source(record), record, is_own_record=True)
-                if own.source.checksum == text_checksum(text):
-                    return own
-                candidates.append(own)
-        for path in self._list_stored(file):
-            with suppress(BadInput):
-                if candidate := self._trace_to_stored(file, path):
-                    candidates.append(candidate)
+        for candidate in self.list_candidates(file):
+            if candidate.is_own_record and candidate.source.checksum == text_checksum(text):
+                return candidate
+            candidates.append(candidate)
         if not candidates:
             return None
         if len(candidates) == 1 and not candidates[0].is_own_record and _is_settled_by_name(candidates[0]):
@@ -116,7 +133,7 @@ class DigestFolder:
 
         news = FileNews(text, self._index, returning_ids)
         fitting = [candidate for candidate in candidates if _may_fit(candidate, news)]
-        best = max(fitting, key=lambda candidate: _score(candidate, text, news), default=None)
+        best = max(fitting, key=lambda candidate: _measure_fit(candidate, text, news), default=None)
         if best is None or _is_settled_by_name(best):
             return best
         edition = best.source.edition
@@ -187,14 +204,17 @@ def _may_fit(candidate: TracedFile, news: FileNews) -> bool:
     return news.shares_news(edition) or bool(candidate.source.query)  # editors may have hidden all its stories
 
 
-def _score(candidate: TracedFile, text: str, news: FileNews) -> tuple[int, bool, float, bool, bool]:
-    """Return how well a digest fits a file. The less news the file lacks the better, and an edit keeps its record."""
+def _measure_fit(candidate: TracedFile, text: str, news: FileNews) -> _SourceFit:
     source = candidate.source
     missing = 0 if _is_settled_by_name(candidate) else news.count_missing(source)
     own_links = list_printed_links(source)
-    shared_part = len(news.links & own_links) / max(len(news.links | own_links), 1)
-    has_title = _read_title(text, source) == source.edition.watch_title
-    return -missing, candidate.is_own_record, shared_part, has_title, bool(source.query)
+    return _SourceFit(
+        completeness=-missing,
+        is_own_record=candidate.is_own_record,
+        share_of_common_links=len(news.links & own_links) / max(len(news.links | own_links), 1),
+        has_same_title=_read_title(text, source) == source.edition.watch_title,
+        has_known_query=bool(source.query),
+    )
 
 
 def _read_title(text: str, source: FileSource) -> str:

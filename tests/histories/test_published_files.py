@@ -5,11 +5,13 @@ import sys
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
+from unittest.mock import patch
 
 import pytest
 
 from aggregator.config import Config
 from aggregator.digest import FORMATS, file_name, render
+from aggregator.digest.file_news import FileNews
 from aggregator.digest.file_sources import SOURCES_FOLDER
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import BadInput
@@ -359,3 +361,13 @@ def test_a_file_of_several_days_is_named_if_its_stored_digest_has_lost_an_event(
     with pytest.raises(BadInput, match=path.name):
         desk.forget("quay")
     assert sites_in(path) == {"quay", "pier"}
+
+
+def test_a_takedown_asks_the_index_only_about_the_files_that_may_have_the_story(desk):
+    desk.write(FRIDAY, for_client=True)
+    desk.lose_sources()
+    with patch("aggregator.digest.tracing.FileNews", wraps=FileNews) as look_up_news:
+        desk.forget("dock")
+        assert not look_up_news.called
+        desk.forget("quay")
+        assert look_up_news.called
