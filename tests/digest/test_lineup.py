@@ -140,7 +140,8 @@ def test_the_label_of_a_headline_is_only_shown_with_a_summary(index: Index, form
 
 @pytest.mark.parametrize("thread", [None, "trial"])
 def test_a_line_without_a_summary_needs_several_outlets_or_a_denial(index: Index, thread: str | None) -> None:
-    outlets = {f"top{n}": 5 for n in range(2 if thread else 8)} | {"wide": 4, "lone": 1, "denied": 1}
+    outlets = {f"top{n}": 5 for n in range(2 if thread else 8)} | {f"lone{n}": 1 for n in range(4)}
+    outlets |= {"wide": 4, "denied": 1}
     stories = [
         make_outlet_story(f"{id}-{n}", title=f"{ODALYS.name} is at the {id}", cluster=id, thread=thread)
         for id, count in outlets.items()

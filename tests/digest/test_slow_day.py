@@ -2,10 +2,12 @@
 
 import random
 
+import pytest
+
 from aggregator.index import Index
 from aggregator.ranking.events import RankingCriteria, fade_from, rank_stories
 from aggregator.ranking.reader import DEFAULT_READER
-from tests.support.digests import compose_digest
+from tests.support.digests import compose_digest, make_story_about
 from tests.support.headlines import make_tagged_story
 from tests.support.newsroom import ODALYS
 from tests.support.stories import day
@@ -56,3 +58,10 @@ def test_another_story_never_makes_an_event_lighter(index: Index, rng: random.Ra
         ]
         weights = [rank_stories(index, stories[:count], criteria)[0].weight for count in range(1, 9)]
         assert weights == sorted(weights)
+
+
+@pytest.mark.parametrize(("count", "max_events", "shown"), [(9, 13, 9), (13, 13, 13), (14, 13, 8), (11, 10, 8)])
+def test_minor_news_is_shown_if_all_of_it_fits(index: Index, count: int, max_events: int, shown: int) -> None:
+    stories = [make_story_about(f"Singer {number}", number) for number in range(count)]
+    edition = compose_digest(index, *stories, max_events=max_events)
+    assert (len(edition.events) + len(edition.also), edition.not_shown) == (shown, count - shown)
