@@ -16,6 +16,7 @@ from aggregator.digest import (
     file_name,
     render,
 )
+from aggregator.digest.quotes import CreditedQuote
 from aggregator.digest.render import headline
 from tests.support.editions import BRIEF, CHANGE, EDITION, EMPTY_EDITION, ENTRY, EVENT, LINK, PEOPLE_EDITION, xpath
 
@@ -271,3 +272,10 @@ def test_html_and_text_begin_with_the_site_name() -> None:
 def test_the_headline_is_that_of_the_first_event_or_else_the_date() -> None:
     assert headline(EDITION).startswith("A <script>")
     assert headline(EMPTY_EDITION) == "Celebrity digest, Saturday, 21 November 2026"
+
+
+@pytest.mark.parametrize(("story", "note", "count"), [(ENTRY.id, "", 1), ("other", "", 2), (ENTRY.id, "Read it.", 2)])
+def test_the_outlet_of_the_lead_is_not_printed_twice_in_a_row(story: str, note: str, count: int) -> None:
+    quote = CreditedQuote(story, ENTRY.url, ENTRY.outlet, "reportedly", "She reportedly bakes at night.")
+    edition = replace(EDITION, events=(replace(EVENT, quote=quote, editor_note=note),))
+    assert xpath(render(edition, "html"), "string(//article)").count(ENTRY.outlet) == count
