@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from html import escape
+from html import escape, unescape
 from typing import Any
 
 from aggregator.reading.page_data import DECODER, is_pushed_chunk, scan_json
@@ -16,6 +16,9 @@ HTML_TAG = re.compile(r"[a-z][a-z0-9]*")
 SKIPPED_TAGS = frozenset({"head", "link", "meta", "noscript", "script", "style", "svg", "template", "title"})
 ATTRIBUTES = {"className": "class", "id": "id", "href": "href", "role": "role"}  # by the name of React's prop
 MAX_DEPTH = 200
+# Next.js has a component for scripts, but the data doesn't give a component's name. So its content must show it.
+CODE = re.compile(r'\{\s*"|[)=(>]\s*\{|\w\([^()]*\);|\b(?:window|document)\.[a-z_]\w*\s*[=(.]')
+STORY_MARKUP = re.compile(r"^\s*<|</p>")
 
 
 def render_pushed_data(scripts: Iterable[str]) -> str:
@@ -69,12 +72,17 @@ def _render_element(tag: str, props: dict[str, Any], rows: dict[str, Any], depth
     content = _inner_html(props, rows) or _render(props.get("children"), rows, depth + 1, is_content=True)
     if not HTML_TAG.fullmatch(tag) or tag in ("html", "body"):  # a component; of these, only links matter
         if "href" not in props:
-            return content
+            return "" if _is_script(content) else content
         tag = "a"
     attributes = "".join(
         f' {name}="{escape(props[prop])}"' for prop, name in ATTRIBUTES.items() if isinstance(props.get(prop), str)
     )
     return "<br>" if tag == "br" else f"<{tag}{attributes}>{content}</{tag}>"
+
+
+def _is_script(content: str) -> bool:
+    """Whether the rendered content of a component is code, and has no markup of a story."""
+    return not STORY_MARKUP.search(content) and bool(CODE.search(unescape(content)))
 
 
 def _inner_html(props: dict[str, Any], rows: dict[str, Any]) -> str:

@@ -35,3 +35,19 @@ def test_circular_references_are_rendered_once() -> None:
     rows = {"0": make_element("div", "$L1"), "1": make_element("p", ["$$5 <each>", "$L1", "$undefined"])}
     stream = "".join(f"{key}:{json.dumps(row)}\n" for key, row in rows.items())
     assert render_pushed_data(make_push_calls(stream)) == "<div><p>$5 &lt;each&gt;</p></div>"
+
+
+@pytest.mark.parametrize(
+    "code", ["window.slots = window.slots || [];", "(function(w){w.q=[]})(self)", '{"@type": "WebSite"}', "track('a');"]
+)
+@pytest.mark.parametrize("is_inner_html", [False, True])
+def test_the_code_of_a_script_component_is_not_text(code, is_inner_html):
+    content = {"dangerouslySetInnerHTML": {"__html": code}} if is_inner_html else {"children": code}
+    row = [["$", "$L9", None, {"id": "slots", **content}], HEADLINE]
+    assert render_pushed_data(make_push_calls(f"5:{json.dumps(row)}\n")) == f"<h1>{TITLE}</h1>"
+
+
+@pytest.mark.parametrize("text", [PARAGRAPHS[0], "She sang (twice); he left by the window. Nobody said {sic} why."])
+def test_a_component_with_an_id_keeps_its_prose(text):
+    row = ["$", "$L9", None, {"id": "lead", "children": text}]
+    assert render_pushed_data(make_push_calls(f"5:{json.dumps(row)}\n")) == text

@@ -1,0 +1,63 @@
+"""Layouts that trafilatura alone reads well, and in which our own rules must not lose the story."""
+
+import json
+
+import pytest
+
+from aggregator.reading.body.lumps import remove_lump
+from aggregator.reading.markup.blocks import text_blocks
+from aggregator.reading.page import parse_html
+from tests.support.pages import BODY, PARAGRAPHS, TITLE, URL, extract_story, make_article
+
+RAIL = "".join(f"<h3><a href='/{n}'>Teo Brandt paints ladder number {n}</a></h3>" for n in range(5))
+
+
+def as_markup(paragraphs):
+    return "".join(f"<p>{text}</p>" for text in paragraphs)
+
+
+def read_paragraphs(content, paragraphs=PARAGRAPHS):
+    """The page also declares its text in one line, which would stand in for a body that pruning has lost."""
+    data = json.dumps({"@type": "NewsArticle", "headline": TITLE, "articleBody": " ".join(paragraphs)})
+    head = f"<head><title>{TITLE}</title><script type='application/ld+json'>{data}</script></head>"
+    return tuple(extract_story(f"<html>{head}<body>{content}</body></html>").body.split("\n\n"))
+
+
+def test_a_box_for_endless_scrolling_keeps_the_story_under_its_headline():
+    assert read_paragraphs(f"<div class='InfiniteScroll_box'><h2>{TITLE}</h2><div>{BODY}</div></div>") == PARAGRAPHS
+
+
+@pytest.mark.parametrize("count", [2, 5])
+@pytest.mark.parametrize("order", ["{story}{rail}", "{rail}{story}"])
+def test_a_wrapper_around_story_and_sidebar_is_no_list_of_teasers(count, order):
+    paragraphs = PARAGRAPHS[:count]
+    columns = order.format(story=f"<article>{as_markup(paragraphs)}</article>", rail=f"<div>{RAIL}</div>")
+    assert read_paragraphs(f"<h1>{TITLE}</h1><div class='has-sidebar'>{columns}</div>", paragraphs) == paragraphs
+
+
+@pytest.mark.parametrize("order", ["{lump}{story}", "{story}{lump}"])
+@pytest.mark.parametrize("separator", ["", " "])
+def test_paragraphs_are_preferred_to_their_copy_in_one_lump(order, separator):
+    content = order.format(lump=f"<div>{separator.join(PARAGRAPHS)}</div>", story=f"<div>{BODY}</div>")
+    assert read_paragraphs(f"<article><h1>{TITLE}</h1>{content}</article>") == PARAGRAPHS
+
+
+def test_removing_a_lump_loses_no_sentence_and_keeps_the_order(rng):
+    for _ in range(50):
+        sentences = [f"The singer has bought boat number {n} in the harbour." for n in rng.sample(range(99), 10)]
+        missing = rng.sample(sentences, rng.randint(0, 3))
+        lines = [text for text in sentences if text not in missing]
+        lines.insert(rng.randint(0, len(lines)), " ".join(sentences))
+        blocks = text_blocks(parse_html(f"<body>{as_markup(lines)}</body>", URL))
+        assert " ".join(block.text for block in remove_lump(blocks)) == " ".join(sentences)
+
+
+def test_a_notice_of_the_archive_is_not_the_lead():
+    notice = "<div>This is an archived article, and some of its facts may have changed since it was written.</div>"
+    assert extract_story(make_article(notice + BODY)).body == "\n\n".join(PARAGRAPHS)
+
+
+def test_a_paragraph_that_only_trafilatura_finds_is_kept():
+    lead = "The singer has left the city for good, and her new neighbours are mostly seals, gulls and fishermen."
+    story = extract_story(make_article(f"<p>{lead}</p><div class='rich-text'>{BODY}</div>"))
+    assert story.body == "\n\n".join((lead, *PARAGRAPHS))
