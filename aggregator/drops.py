@@ -8,6 +8,10 @@ from aggregator.model import Story
 QUARANTINED = "quarantined"  # stands in the page log instead of such a reason, if processing the page has failed
 FURTHER_PAGE = "further_page"  # likewise, if its text is stored in the story of its first page
 
+MIN_STORY_WORDS = 40  # a shorter body may be a caption, a notice or a teaser
+MIN_BRIEF_WORDS = 15  # of a page that shows no sign of being one of those, or declares an article with a date
+LENGTH_RULE = f"a story needs {MIN_BRIEF_WORDS} words, or {MIN_STORY_WORDS} if it may be a teaser or a notice"
+
 
 class Drop(AggregatorError):
     """Raised for a page that was fetched but is not to be indexed, such as a login page.

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Final, Literal
 from zoneinfo import ZoneInfo
 
-from aggregator.drops import Consent, EmptyPage, LoginWall, SoftError
+from aggregator.drops import LENGTH_RULE, Consent, EmptyPage, LoginWall, NoText, SoftError
 from aggregator.errors import BLOCKED_STATUSES
 from aggregator.fetch.reason_groups import NETWORK_FAILURES, PAUSED, SERVER_FAILURE
 from aggregator.operations.crawl_counts import PAGE_FAULTS, CrawlCounts
@@ -54,8 +54,9 @@ ADVICE: Final[Mapping[SiteStatus, str]] = {
 ADVICE_BY_REASON: Final[Mapping[str, str]] = {  # it replaces that of the status
     Consent.reason: "we accept no cookies for you; if you consent, send the site's cookie from a downloader middleware",
     "forbidden address": "if you trust an address on your own network, add its HOST:PORT to ALLOWED_PRIVATE_HOSTS",
-    # This may be a wall that we don't recognise.
-    "no text": "if it lasts, they may need a cookie; see the pages: `aggregator sites check NAME`",
+    NoText.reason: f"their pages are too short ({LENGTH_RULE}); see them: `aggregator sites check NAME`",
+    # This may also be a wall or an error page.
+    "no text": f"their pages show no story or are too short ({LENGTH_RULE}); see them: `aggregator sites check NAME`",
 }
 
 

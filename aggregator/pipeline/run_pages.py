@@ -29,7 +29,7 @@ from aggregator.pipeline.reuse import AnalysedStory
 from aggregator.pipeline.story_ids import StoryExists
 from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.pipeline.writer import BatchedIndexWriter, clamp_future_date
-from aggregator.revisions.page_values import last_fetch, page_url, record_extracted_date, record_origin
+from aggregator.revisions.page_values import last_fetch, page_url, record_brief, record_extracted_date, record_origin
 
 log = logging.getLogger("aggregator.pipeline.run")  # the name that projects' filters of the log know
 
@@ -130,6 +130,7 @@ class RunPages:
         if checked.fetched == story.fetched:  # otherwise it is the stored story, which stays as it is
             checked = record_origin(checked, item.page)
             checked = record_extracted_date(checked, last_fetch(item.read).extracted_date)
+            checked = record_brief(checked, last_fetch(item.read).is_brief)
         return await self.writer.write_story(replace(item, story=checked), must_be_new=assume_new)
 
     async def note_takedown(self, item: Item) -> None:

@@ -17,6 +17,7 @@ OVERRULE_RATIO = 2  # times as many as in the declared language, so that close l
 MIN_OWN_WORDS = 3
 RIVAL_RATIO = 1.3
 MIN_GUESS_WORDS = 2
+MIN_UNCOMMON_LETTERS = 3
 MIN_ENGLISH_SHARE = 0.5  # of the words of a headline; the others are mostly names
 # The languages that are recognised by their frequent words.
 CODES = (
@@ -51,6 +52,12 @@ def choose_language(declared: str | None, text: str) -> str | None:
     detected = _detect(sample)
     needed = max(MIN_SHARE_TO_OVERRULE * len(words), OVERRULE_RATIO * declared_count)
     return detected if detected and _count_frequent(words, detected) >= needed else declared
+
+
+def uncommon_words(text: str, language: str | None) -> set[str]:
+    """The words of a text in lower case, without the frequent ones of its language, such as "with"."""
+    frequent = _frequent_words(language if language in CODES else "en")
+    return {word for word in WORD.findall(text.lower()) if len(word) >= MIN_UNCOMMON_LETTERS} - frequent
 
 
 def _detect_script(text: str) -> str | None:

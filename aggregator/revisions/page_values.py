@@ -30,6 +30,11 @@ def record_extracted_date(story: Story, date: ExtractedDate | None) -> Story:
     return _with_last_fetch(story, replace(last_fetch(story), extracted_date=date))
 
 
+def record_brief(story: Story, is_brief: bool) -> Story:
+    """Return the story with `is_brief` in its fetch."""
+    return _with_last_fetch(story, replace(last_fetch(story), is_brief=is_brief))
+
+
 def page_url(story: Story) -> str:
     """Return the URL at which the story was last fetched."""
     return last_fetch(story).page_url or story.url

@@ -5,7 +5,9 @@ from dataclasses import replace
 from enum import IntEnum
 from urllib.parse import urlsplit
 
+from aggregator.drops import MIN_STORY_WORDS
 from aggregator.model import HEADLINE, Story
+from aggregator.revisions.page_values import last_fetch
 
 _AMP_PARAMETER = re.compile(r"\bamp\b", re.IGNORECASE)  # ?amp, ?amp=1, ?outputType=amp
 
@@ -30,12 +32,28 @@ def source_rank(story: Story) -> SourceRank:
 
 def outranks(story: Story, other: Story) -> bool:
     """Return whether the text of a story comes from a better source than that of another."""
-    if source_rank(story) <= source_rank(other):
+    if _would_shorten(other, story):
+        return True
+    if source_rank(story) <= source_rank(other) or _would_shorten(story, other):
         return False
     if _has_page_urls(story) and _has_page_urls(other):
         return True
     # Before version 0.12, a URL that a spider had set was stored without the page's. It ranks like the next such URL.
     return source_rank(replace(story, fetches=())) != source_rank(replace(other, fetches=()))
+
+
+def _would_shorten(story: Story, other: Story) -> bool:
+    """Return whether a story is a brief that came after a full text of the other, or after a longer feed summary.
+
+    It may then be a notice or a teaser. A brief that grows into a full text is an ordinary revision.
+    """
+    if not last_fetch(story).is_brief:
+        return False
+    min_words = len(story.body.split()) + 1 if other.kind == HEADLINE else MIN_STORY_WORDS
+    texts = [(revision.fetched, revision.body) for revision in other.revisions]
+    texts.append((other.revised or other.fetched, other.body))
+    brief_since = story.revised or story.fetched
+    return any(at <= brief_since and len(body.split()) >= min_words for at, body in texts)
 
 
 def _has_page_urls(story: Story) -> bool:

@@ -211,6 +211,8 @@ class SiteChecker:
             except AggregatorError as error:
                 reason = error.reason if isinstance(error, Drop) else str(error)
                 problem = f"{reason} {link.url}"
+                if isinstance(error, NoText):
+                    problem = f"{reason} {error}"
                 if reason == TlsFailed.reason:
                     problem = f"{link.url}: {BAD_CERTIFICATE}"
                 has_headline = self._count_failure(counts, link, error, reason)

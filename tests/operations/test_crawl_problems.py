@@ -51,7 +51,7 @@ def test_a_failed_crawl_is_explained(counts, expected):
         (replace(GOOD, failed=Counter({"http 503": 2})), "2 http 503"),
         (replace(FETCHED, dropped=Counter(consent_wall=3)), "send the site's cookie"),
         (replace(FETCHED, dropped=Counter(empty=3), scripted=3), "needs_browser"),
-        (replace(FETCHED, headlines=Counter({"no text": 3})), "may need a cookie"),
+        (replace(FETCHED, headlines=Counter({"no text": 3})), "too short (a story needs 15 words"),
     ],
 )
 def test_an_incomplete_crawl_is_explained(counts, expected):

@@ -4,11 +4,11 @@ import re
 from typing import NamedTuple
 
 from aggregator import drops
+from aggregator.drops import MIN_STORY_WORDS as MIN_STORY_WORDS
 from aggregator.reading.notices import THIS_STORY_HAS_BEEN
 from aggregator.reading.page import Reading
 from aggregator.reading.titles import window_title
 
-MIN_STORY_WORDS = 40  # a shorter body is a caption, a notice or a teaser
 MAX_STUB_WORDS = 150
 MAX_STUB_PAGE_CHARS = 3000  # on a page this short, the text outside the body is searched too
 TRUNCATED_PARAGRAPH = re.compile(r".{20}(?:\.\.\.|…)$", re.M)

@@ -255,8 +255,10 @@ def test_a_very_short_story_is_kept_if_it_is_declared_with_a_date() -> None:
     brief = "<p>Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening.</p>"
     head = '<script type="application/ld+json">{"@type": "NewsArticle", "datePublished": "2026-11-20"}</script>'
     assert extract_story(make_article(body=brief, head=head)).kind == "story"
+    teaser = brief.replace(".<", "…<")
+    assert extract_story(make_article(body=teaser, head=head)).kind == "story"
     with pytest.raises(NoText):
-        extract_story(make_article(body=brief))
+        extract_story(make_article(body=teaser))
 
 
 @pytest.mark.parametrize(

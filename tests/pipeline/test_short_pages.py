@@ -1,0 +1,22 @@
+"""Crawls of a small site whose plain pages declare nothing."""
+
+from aggregator.model import HEADLINE
+from tests.support.pages import BODY, PARAGRAPHS, make_article
+
+BRIEF = "Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening."
+
+
+def test_a_brief_is_stored_but_replaces_no_full_text(project, site):
+    brief, full = "/story/a-short-one", "/story/a-long-one"
+    site.put(brief, make_article(f"<p>{BRIEF}</p>"))
+    site.put(full, make_article(BODY), has_validators=False)
+    project.add_site("daily", feeds=(site.add_feed("/feed", brief, full),))
+    project.crawl()
+    site.put(full, make_article(f"<p>{BRIEF}</p>"), has_validators=False)
+    project.make_due(site.url(full))
+    assert project.crawl().stats["daily"]["fetched"] == 1
+    stories = project.stories()
+    assert stories[site.url(brief)].kind != HEADLINE
+    assert stories[site.url(brief)].body == BRIEF
+    assert stories[site.url(full)].body == "\n\n".join(PARAGRAPHS)
+    assert stories[site.url(full)].edits == ()

@@ -1,0 +1,77 @@
+"""Short pages that declare no article."""
+
+from dataclasses import replace
+from datetime import timedelta
+from functools import reduce
+from itertools import permutations
+
+import pytest
+
+from aggregator.config import Config
+from aggregator.drops import Drop, NoText, Video
+from aggregator.model import HEADLINE, Headline
+from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.revisions.merge import merge_story
+from tests.support.pages import FETCHED, PARAGRAPHS, TITLE, URL, make_article, make_page
+
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
+BRIEF = "Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening."
+FULL = " ".join(PARAGRAPHS[:2])
+NOT_FREE = '<script type="application/ld+json">{"@type": "WebPage", "isAccessibleForFree": false}</script>'
+
+
+def read(text=BRIEF, extra="", title=TITLE, url=URL, hour=0, **fields):
+    markup = make_article(f"<p>{text}</p>", after=extra).replace(TITLE, title)
+    page = replace(make_page(markup, url, **fields), fetched=FETCHED + timedelta(hours=hour))
+    return ReadPipeline.of(Config.load()).read(page).story
+
+
+@pytest.mark.parametrize("text", [BRIEF, f"{BRIEF} “Well… it leaks,” she said.", f"{BRIEF} Well... it leaks."])
+def test_a_brief_is_a_story(text):
+    story = read(text, headline=Headline(TITLE, summary=f"<p>{text}</p>"))
+    assert (story.kind, story.body) == ("story", text)
+
+
+@pytest.mark.parametrize(
+    ("text", "extra", "message"),
+    [
+        (BRIEF.replace(" evening", ""), "", "too short; it has fewer than 15 words"),
+        ("The servers are being moved to another town tonight, and all should be well again by noon.", "", "unrelated"),
+        (f"{BRIEF} She also…", "", "fewer than 40 words of text, and its text ends in an ellipsis"),
+        (f"{BRIEF} She also [...] Read on", "", "ellipsis"),
+        (BRIEF, NOT_FREE, "not free"),
+        (BRIEF, "<script src='/app.js'></script>", "JavaScript"),
+    ],
+)
+def test_a_notice_or_teaser_is_dropped_with_its_reason(text, extra, message):
+    with pytest.raises(NoText, match=message):
+        read(text, extra)
+
+
+def test_the_caption_of_a_video_is_no_brief():
+    with pytest.raises(Video):
+        read(extra="<video></video>")
+
+
+@pytest.mark.parametrize("title", ["About the Lantern", "The Lantern"])
+def test_an_unsigned_page_about_the_site_is_no_brief(title):
+    text = "The Lantern is a small paper about the singers of the coast, and it appears on every weekday."
+    with pytest.raises(Drop):
+        read(text, title=title, url="https://lantern.example/news/who-is-behind-this.html")
+
+
+def test_a_longer_summary_is_preferred_even_after_it_has_left_the_feed():
+    stored = merge_story(None, read(headline=Headline(TITLE, summary=PARAGRAPHS[0])))
+    story = merge_story(stored, read(hour=1))
+    assert (story.kind, story.body) == (HEADLINE, PARAGRAPHS[0])
+
+
+def test_a_brief_replaces_no_full_text_in_any_order_of_merging():
+    for versions in permutations([read(FULL), read(hour=1), read(hour=2)]):
+        story = reduce(merge_story, versions * 2, None)
+        assert (story.body, story.edits) == (FULL, ())
+
+
+def test_a_brief_that_grows_is_kept_as_a_revision():
+    story = reduce(merge_story, [read(), read(FULL, hour=1)] * 2, None)
+    assert [text.body for text in (*story.revisions, story)] == [BRIEF, FULL]
