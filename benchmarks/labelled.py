@@ -69,7 +69,7 @@ def read_pages(*parts: str) -> tuple[LabelledPage, ...]:
     with (root / "truth.jsonl").open(encoding="utf-8") as file:  # splitlines would also split inside texts
         truth = [json.loads(line) for line in file]
     return tuple(
-        LabelledPage(row["id"], row["url"], row["source"], root / "pages" / f"{row['id']}.html.gz", row)
+        LabelledPage(row["id"], row["url"], row.get("source", ""), root / "pages" / f"{row['id']}.html.gz", row)
         for row in truth
     )
 

@@ -13,10 +13,11 @@ from pathlib import Path
 from statistics import fmean, harmonic_mean
 
 from benchmarks.extractor_runs import BASELINE, OURS, ExtractorRun
-from benchmarks.labelled import LabelledPage
+from benchmarks.labelled import LabelledPage, read_pages
 from benchmarks.results import Results
 
 REPOSITORY = "https://github.com/scrapinghub/article-extraction-benchmark"
+FOLDER_HELP = f"a checkout of {REPOSITORY}, or a folder with pages/ID.html.gz and each id and url in truth.jsonl"
 SHINGLE_WORDS = 4
 
 
@@ -40,6 +41,11 @@ def read_checkout(folder: Path) -> tuple[LabelledPage, ...]:
         url = row.get("url") or f"https://news.example/{id}"  # the format makes it optional
         pages.append(LabelledPage(id, url, "scrapinghub", file, {"body": row["articleBody"]}))
     return tuple(pages)
+
+
+def read_any_pages(folder: Path) -> tuple[LabelledPage, ...]:
+    """Return the pages of a checkout, or of a folder in the format of the labelled data."""
+    return read_pages(str(folder.absolute())) if (folder / "truth.jsonl").is_file() else read_checkout(folder)
 
 
 def report_bodies(results: Results, pages: Sequence[LabelledPage], runs: Mapping[str, ExtractorRun]) -> None:
