@@ -14,6 +14,8 @@ from aggregator.text.sentences import split_sentences
         ["Dr. Vane met Otto J. Vane at 5 p.m. Monday.", "He left."],
         ["Harbour Bros. Pictures has Fog Vol. 2, feat. Otto Vane.", "It rained!", "She told E! News so."],
         ["“Is it over?” she asked.", "¿Quién sabe?"],
+        ["Sie singt am 28. April zum 3. Mal.", "Vane feiert 60. Geburtstag.", "Sie ist 46.", "Er kam 1998.", "Gut."],
+        ["I am 28.", "Vane is 30.", "November was cold."],
     ],
 )
 def test_a_sentence_ends_before_a_capital_but_not_after_an_abbreviation(sentences):
