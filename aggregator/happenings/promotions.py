@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from functools import partial
 from urllib.parse import urlsplit
 
-from aggregator.happenings.detect import detect_happenings
+from aggregator.happenings.detect import detect_in_language
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Promotion, Story
 from aggregator.revisions.sections import is_section_borrowed
@@ -45,7 +45,7 @@ def detect_promotion(story: Story) -> Promotion | None:
         return "sponsored"
     earns_commission = story.promotion == "shopping" or discloses_commission(first_paragraph)
     # Some outlets have such notes and links on every page, and a death must not be hidden as shopping.
-    if earns_commission and set(detect_happenings(story.title)) <= _SHOP_HAPPENINGS:
+    if earns_commission and set(detect_in_language(story.title, story.language)) <= _SHOP_HAPPENINGS:
         return "shopping"
     return "plug" if _pattern("plug opening").search(first_paragraph.lower()) else None
 

@@ -3,12 +3,15 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import partial
 
 from aggregator.happenings.grammar import Headline, is_passive, is_verb
-from aggregator.happenings.patterns import section_pattern
+from aggregator.happenings.patterns import language_pattern, section_pattern
 
 OF_COUPLES = frozenset({"split", "engaged", "married", "pregnant", "birth", "miscarriage", "dating"})
 OF_OPPONENTS = frozenset({"lawsuit", "feud"})
+_YEAR = re.compile(r"\b(?:19|20)\d\d\b")
+_CLAUSE_BORDER = re.compile(r"[:;,!?|]| [-–—] ")
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,3 +57,58 @@ def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: froze
         return frozenset(headline.parties(cue))
     # The sides of a dispute can stand anywhere: "NAME's former driver says that she never paid, in new lawsuit".
     return frozenset(headline.parties(cue) | headline.named_in_news() | about - headline.named())
+
+
+def read_in_language(headline: Headline, kind: str, language: str, year: int) -> Iterator[HappeningMention]:
+    """Yield whose happening it is in a headline that is not English. year: that of the story.
+
+    It is news only in one of the plain wordings that the file of the language lists.
+    """
+    pattern, text = partial(language_pattern, language), headline.text
+    latest_year = max(map(int, _YEAR.findall(text)), default=year)
+    if latest_year < year or pattern("past").search(text) or pattern(f"not own {kind}").search(text):
+        return
+    is_rumour = "?" in text or pattern("doubt").search(text) is not None
+    for report in pattern(f"news {kind}").finditer(text):
+        clause = _CLAUSE_BORDER.split(text[: report.start()])[-1]
+        is_subject = not pattern("preposition").search(clause)
+        people = _first_names(headline, language, *report.span()) if is_subject else frozenset()
+        if kind in OF_OPPONENTS and (opponents := pattern("names").match(text, report.end() + 1)):
+            people |= headline.named(*opponents.span())
+        if is_subject or not _names_relative(clause, kind, language):
+            yield HappeningMention(kind, people, is_passing=is_rumour, is_rumour=is_rumour)
+    if kind == "death":
+        references = () if is_rumour else pattern("own death").finditer(text)
+        owners = [_first_names(headline, language, *reference.span()) for reference in references]
+    else:
+        owners = [_find_owners(headline, cue, kind, language) for cue in pattern(kind).finditer(text)]
+    yield from (HappeningMention(kind, people, is_passing=True) for people in owners if people)
+
+
+def _find_owners(headline: Headline, cue: re.Match[str], kind: str, language: str) -> frozenset[str]:
+    """Return the ids of those whose happening a headline speaks of, in whatever words."""
+    before, after = headline.text[: cue.start()], headline.text[cue.end() :]
+    if _names_relative(before, kind, language) or language_pattern(language, "of relative").match(after.lstrip()):
+        return frozenset()
+    if kind == "split" or kind in OF_OPPONENTS:
+        return frozenset(headline.named())
+    if owner := language_pattern(language, "of names").match(headline.text, cue.end() + 1):
+        return frozenset(headline.named(*owner.span()))
+    names = language_pattern(language, "names").search(headline.text)
+    if names is None:
+        return frozenset()
+    clause = _CLAUSE_BORDER.split(headline.text[: names.start()])[-1]
+    is_subject = not language_pattern(language, "preposition").search(clause)
+    return frozenset(headline.named(*names.span()) if is_subject else ())
+
+
+def _first_names(headline: Headline, language: str, start: int, end: int) -> frozenset[str]:
+    """Return the ids of the first person or couple in a part of a headline."""
+    names = language_pattern(language, "names").search(headline.text, start, end)
+    return frozenset(headline.named(*names.span()) if names else ())
+
+
+def _names_relative(text: str, kind: str, language: str) -> bool:
+    """Return whether a text brings in somebody else, other than the partner in the news of a couple."""
+    sections = ("relative",) if kind in OF_COUPLES else ("relative", "partner")
+    return any(language_pattern(language, section).search(text) for section in sections)

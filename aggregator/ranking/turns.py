@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from aggregator.happenings.detect import detect_happenings
+from aggregator.happenings.detect import detect_in_language
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
@@ -94,7 +94,8 @@ def with_headline(story: Story, title: str) -> Story:
     """Return a story as a reader had it, before its outlet changed the headline. The former text is left out."""
     places = ((mention, title.find(mention.text)) for mention in title_mentions(story))
     mentions = tuple(replace(mention, start=at, end=at + len(mention.text)) for mention, at in places if at >= 0)
-    return replace(story, title=title, body="", mentions=mentions, happenings=detect_happenings(title), evidence=None)
+    happenings = detect_in_language(title, story.language)
+    return replace(story, title=title, body="", mentions=mentions, happenings=happenings, evidence=None)
 
 
 def drop_earlier_arrests(stories: Iterable[Story], latest: Story) -> list[Story]:

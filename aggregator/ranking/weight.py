@@ -3,8 +3,10 @@
 import re
 from collections.abc import Collection, Iterable, Sequence
 
+from aggregator.happenings.detect import headline_language
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import happening_mentions, is_look_back, title_mentions
+from aggregator.happenings.patterns import language_pattern
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
@@ -81,9 +83,13 @@ def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
     if MAJOR_HAPPENINGS.isdisjoint(story.happenings):
         return False
     ids = people or frozenset(story.subject_ids)
-    is_announced = has_wording(story.title, "announcement")
+    language = headline_language(story.title, story.language)
+    is_announced = language == "en" and has_wording(story.title, "announcement")
     news = (mention for mention in happening_mentions(story) if is_announced or not mention.is_passing)
     major = [mention for mention in news if mention.kind in MAJOR_HAPPENINGS and not mention.is_rumour]
+    if not ids and language != "en":
+        introduction = f"{story.title[:MAX_CHARS]} {story.body[:MAX_CHARS]}".lower()
+        return bool(major and language_pattern(language, "entertainer").search(introduction))
     if not ids:
         introductions = (story.title, story.body) if is_announced else (story.title,)
         return bool(major) and any(has_wording(text[:MAX_CHARS], "entertainer") for text in introductions)

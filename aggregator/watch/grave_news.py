@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 
 from aggregator.claims.accused import find_accused, names_crime
-from aggregator.happenings.detect import detect_happenings
+from aggregator.happenings.detect import detect_happenings, has_english_headline
 from aggregator.happenings.grammar import Headline
 from aggregator.happenings.news import (
     OPENING_CHARS,
@@ -80,7 +80,12 @@ class GraveNews:
 
 
 def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
-    """The grave news of a story, gravest first. watched: ids; if there are any, it must concern one of them."""
+    """The grave news of a story, gravest first. watched: ids; if there are any, it must concern one of them.
+
+    Only an English headline has any. In other languages, we can't recognise a repeat, or what takes the news back.
+    """
+    if not has_english_headline(story):
+        return []
     story = tag_unlisted(story, watched)
     named = {mention.person for mention in title_mentions(story)}
     concerned = named.union(story.subject_ids).intersection(watched)

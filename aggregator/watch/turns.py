@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import pairwise
 
+from aggregator.happenings.detect import has_english_headline
 from aggregator.model import Story
 from aggregator.ranking.grave_reversals import find_survivors
 from aggregator.ranking.turns import NewsTurn, classify_turn, find_turn, with_headline
@@ -88,7 +89,7 @@ def find_new_turns(
 
 def rate_turn(turn: NewsTurn, urgent: Iterable[Story], watched: Collection[str]) -> str:
     """Return the urgency of a turn, or an empty string. urgent: the stories that the reader has had as urgent ones."""
-    if not turn.is_grave:
+    if not turn.is_grave or not has_english_headline(turn.story):
         return ""
     if turn.kind == "taken back":
         return "denial" if any(refutes_grave_news(turn.story, story) for story in urgent) else ""

@@ -46,6 +46,17 @@ def test_a_watch_is_added_checked_shown_and_removed(run: CliRunner, data_dir: Pa
     assert "there are no watches" in run("watch", "list").stderr
 
 
+@pytest.mark.parametrize(
+    ("site", "pace", "is_said"), [("galade", "urgent", True), ("galade", "daily", False), ("tmz", "urgent", False)]
+)
+def test_add_says_that_only_english_headlines_are_urgent_if_a_site_has_another_language(
+    run: CliRunner, monkeypatch: pytest.MonkeyPatch, site: str, pace: str, is_said: bool
+) -> None:
+    monkeypatch.setattr("aggregator.cli.watches.add.find_open_sites", lambda *_: {site})
+    result = run(*ADD_WATCH, "feed", "--pace", pace)
+    assert ("only English headlines make news urgent" in result.stderr) is is_said
+
+
 def test_add_prints_only_the_secret_to_stdout_and_the_next_steps_to_stderr(run: CliRunner) -> None:
     result = run(*ADD_WATCH, "feed")
     (secret,) = result.stdout.splitlines()

@@ -73,6 +73,12 @@ def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(clie
     assert get_json(client, "/celebrities/ivo-rell")["died"] is None
 
 
+def test_a_death_in_a_headline_that_is_not_english_is_no_recent_report(client: TestClient, index: Index) -> None:
+    add_stories(index, [make_full_story("tot", title="Mara Quill ist tot", people=[MARA], language="de")])
+    reports = get_json(client, "/celebrities/mara-quill")["reports"]
+    assert [item["happening"] for item in reports] == ["split"]
+
+
 def test_a_page_says_who_the_person_is_below_the_name_and_links_to_the_source(client: TestClient) -> None:
     page = get_page(client, "/celebrities/otto-vane")
     (identity,) = page.cssselect(".profile .identity")
