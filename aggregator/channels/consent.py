@@ -13,6 +13,8 @@ from aggregator.channels.delivery import Sender
 from aggregator.channels.message import Message, NotDelivered
 from aggregator.channels.subscriptions import SECRET_BYTES, find_unsubscribed_series
 from aggregator.config import Config
+from aggregator.config.settings import DEFAULT_WEB_NAME
+from aggregator.config.translation import gettext, use_language
 from aggregator.model import from_dict, to_dict
 from aggregator.store.entries import KeyValueStore, update_entry
 
@@ -21,15 +23,6 @@ OPERATOR_SERIES = frozenset({"digest", "health"})  # all other series of mails a
 MAX_REQUESTS = 3  # mails to one address, in all
 REQUEST_INTERVAL = timedelta(days=1)
 Answer = Literal["not asked", "asked", "confirmed", "declined"]
-_REQUEST = """\
-The user "{user}" of {service} wants to send news alerts or the daily digest to {address}.
-
-To receive them, open this link and choose "Confirm":
-
-{url}
-
-If you don't want them, ignore this mail. You will get no news, and we will ask at most three times.
-"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,9 +102,7 @@ def ask_for_consent(store: KeyValueStore, config: Config, channel: Channel, user
     entry = store.put_entry(KIND, _key(consent.address), to_dict(consent), previous.version if previous else None)
     if entry is None:
         return
-    url = config.web_address.rstrip("/") + consent.path
-    text = _REQUEST.format(user=user, service=config.web_name, address=consent.address, url=url)
-    message = Message(uuid4().hex, now, "confirmation", f"Confirm your address for {config.web_name}", text)
+    message = _write_request(config, consent, user, now)
     try:
         Sender(config).send(message, channel, "", now)
     except NotDelivered:
@@ -120,6 +111,27 @@ def ask_for_consent(store: KeyValueStore, config: Config, channel: Channel, user
         else:
             store.delete_entry(KIND, entry.key, entry.version)
         raise
+
+
+def _write_request(config: Config, consent: MailConsent, user: str, now: datetime) -> Message:
+    with use_language(config.digest_language):
+        service = gettext(DEFAULT_WEB_NAME) if config.web_name == DEFAULT_WEB_NAME else config.web_name
+        subject = gettext("Confirm your address for %(service)s", service=service)
+        paragraphs = (
+            gettext(
+                'The user "%(user)s" of %(service)s wants to send news alerts or the daily digest to %(address)s.',
+                user=user,
+                service=service,
+                address=consent.address,
+            ),
+            gettext('To receive them, open this link and choose "%(button)s":', button="Confirm"),  # pages are English
+            config.web_address.rstrip("/") + consent.path,
+            gettext(
+                "If you don't want them, ignore this mail. You will get no news, and we will ask at most three times."
+            ),
+        )
+    text = "\n\n".join(paragraphs) + "\n"
+    return Message(uuid4().hex, now, "confirmation", subject, text, language=config.digest_language)
 
 
 def _new_consent(address: str) -> MailConsent:

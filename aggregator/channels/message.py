@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
+from aggregator.config.settings import ENGLISH
 from aggregator.errors import AggregatorError
 
 PICTURE = "picture@digest"  # the Content-ID of the picture in a mail
@@ -51,6 +52,7 @@ class Message:
     headlines: the content for chats. heading: replaces the subject there.
     picture: a JPEG or PNG that the HTML refers to by the Content-ID PICTURE; may be empty.
     unsubscribe_url: where a POST unsubscribes the recipient of a mail; may be empty.
+    language: that of the words that a channel adds, such as the link to unsubscribe.
     """
 
     id: str
@@ -64,6 +66,7 @@ class Message:
     heading: str = ""
     picture: bytes = field(default=b"", repr=False)
     unsubscribe_url: str = field(default="", repr=False)
+    language: str = ENGLISH
 
     @property
     def record(self) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from hashlib import blake2b, sha256
 from pathlib import Path
 
+from aggregator.config.settings import ENGLISH
 from aggregator.digest.edition import Edition
 from aggregator.digest.formats import Format
 from aggregator.digest.storage import write_record
@@ -26,12 +27,14 @@ class FileSource:
     edition: without editors' corrections, because they can be undone.
     query: that of the edition's watch, or empty if it has none or the query is unknown.
     checksum: that of the text which was last written, or empty.
+    language: that of our own words in the file, or empty if it is unknown.
     """
 
     edition: Edition
     form: Format
     query: str = ""
     checksum: str = ""
+    language: str = ENGLISH
 
 
 def text_checksum(text: str) -> str:

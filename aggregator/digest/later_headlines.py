@@ -10,6 +10,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from aggregator.clusters.words import is_negated
+from aggregator.config.translation import format_day_and_month, gettext, in_quotes, with_colon
 from aggregator.model import Story, is_english_or_unknown
 from aggregator.ranking.reversals import negates
 from aggregator.ranking.wording import has_wording
@@ -34,18 +35,18 @@ class LaterHeadline:
     @property
     def heading(self) -> str:
         """Return the label as readers see it."""
-        return "Later headline"
+        return gettext("Later headline")
 
     @property
     def time_text(self) -> str:
         """Return its time in the form "21 November, 02:00", or only the date."""
-        day = f"{self.at.day} {self.at:%B}"
+        day = format_day_and_month(self.at.date())
         return day if self.is_day else f"{day}, {self.at:%H:%M}"
 
     @property
     def text(self) -> str:
         """Return the label, the headline, the outlet and the time on one line."""
-        return f"{self.heading}: “{self.title}” ({self.outlet}, {self.time_text})"
+        return f"{with_colon(self.heading)} {in_quotes(self.title)} ({self.outlet}, {self.time_text})"
 
 
 def is_negative(title: str) -> bool:

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 from aggregator.clusters.citations import choose_citation
 from aggregator.clusters.shown_labels import show_label
+from aggregator.config.translation import gettext, in_quotes, with_colon
 from aggregator.digest.outlets import outlet_name
 from aggregator.model import EVIDENCE_HEADINGS, Citation, Evidence, EvidenceLabel, Story
 from aggregator.ranking.summary import choose_summary
@@ -46,13 +47,13 @@ class CreditedQuote:
     @property
     def heading(self) -> str:
         """Return `shown_heading`, or the name of the label if readers see none."""
-        return self.shown_heading or EVIDENCE_HEADINGS[self.label]
+        return gettext(self.shown_heading or EVIDENCE_HEADINGS[self.label])
 
     @property
     def text(self) -> str:
         """Return the label if readers see it, the sentence and the outlet on one line."""
-        quotation = f"“{self.sentence}” ({self.outlet})"
-        return f"{self.shown_heading}: {quotation}" if self.shown_heading else quotation
+        quotation = f"{in_quotes(self.sentence)} ({self.outlet})"
+        return f"{with_colon(self.heading)} {quotation}" if self.shown_heading else quotation
 
     def is_headline(self, title: str) -> bool:
         """Return whether the sentence is this headline, so that it need not be printed again."""
@@ -69,7 +70,10 @@ class CreditedQuote:
 
     def text_below(self, title: str) -> str:
         """Return `text`, but without the sentence if that is the headline."""
-        return f"{self.heading}, in this headline ({self.outlet})" if self.is_headline(title) else self.text
+        if not self.is_headline(title):
+            return self.text
+        label = gettext("%(label)s, in this headline", label=self.heading)
+        return f"{label} ({self.outlet})"
 
     def contains(self, excerpt: str) -> bool:
         """Return whether an excerpt, which may be cut off with "…", only repeats the start of the sentence."""

@@ -23,5 +23,7 @@ def check_template(config: Config, form: Format, now: datetime, watch_names: Ite
     general = Edition(now.date(), config.timezone, now, stories=0, duplicates=0)
     editions = [replace(general, watch=name) for name in ("", *watch_names)]
     for edition, is_mail in product(editions, (False, True)):
-        render(edition, form, is_mail=is_mail, name=config.web_name, templates_dir=folder)
+        render(
+            edition, form, is_mail=is_mail, name=config.web_name, templates_dir=folder, language=config.digest_language
+        )
     return list_template_warnings(folder, [form])

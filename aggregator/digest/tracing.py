@@ -7,8 +7,6 @@ Such a file is compared with its record and with the stored digests that have it
 it is traced to a digest only if it would lose none of its news, and its source then has only the news that it has.
 """
 
-import html
-import json
 import os
 import re
 from collections import defaultdict
@@ -18,6 +16,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
+from aggregator.digest.file_heading import read_language, read_title
 from aggregator.digest.file_news import FileNews, list_printed_links
 from aggregator.digest.file_sources import (
     SOURCES_FOLDER,
@@ -28,22 +27,13 @@ from aggregator.digest.file_sources import (
     text_checksum,
 )
 from aggregator.digest.files import overwrite_file
-from aggregator.digest.formats import Format, find_format
+from aggregator.digest.formats import find_format
 from aggregator.digest.render import file_name
 from aggregator.digest.storage import EXPORTS_FOLDER, FOLDER, DigestStore, StoredDigest, stored_paths
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 
 _DAY = re.compile(r"\d{4}-\d\d-\d\d")
-_BEFORE_DAY = r"(?P<title>.+?), [A-Z][a-z]+day, \d"
-# Where each format prints the title of a watch. A stored digest has only the latest one.
-_TITLES: Mapping[Format, re.Pattern[str]] = {
-    "html": re.compile(rf'<h1 class="day">{_BEFORE_DAY}'),
-    "markdown": re.compile(rf"\A# .+?: {_BEFORE_DAY}"),
-    "text": re.compile(r"\A.+?: (?P<title>.+)\n[A-Z][a-z]+day, \d"),
-    "json": re.compile(r'"watch_title": (?P<title>".*")'),
-    "atom": re.compile(rf"<title>.+?: {_BEFORE_DAY}"),
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,7 +115,8 @@ class DigestFolder:
         for candidate in self.list_candidates(file):
             if candidate.is_own_record and candidate.source.checksum == text_checksum(text):
                 return candidate
-            candidates.append(candidate)
+            source = replace(candidate.source, language=read_language(text, candidate.source))
+            candidates.append(replace(candidate, source=source))
         if not candidates:
             return None
         if len(candidates) == 1 and not candidates[0].is_own_record and _is_settled_by_name(candidates[0]):
@@ -139,7 +130,7 @@ class DigestFolder:
         edition = best.source.edition
         if news.count_missing(best.source):
             edition = news.narrow(edition)
-        edition = replace(edition, watch_title=_read_title(text, best.source))
+        edition = replace(edition, watch_title=read_title(text, best.source))
         return replace(best, source=replace(best.source, edition=edition))
 
     def _may_be_digest(self, path: Path) -> bool:
@@ -164,7 +155,8 @@ class DigestFolder:
             return None
         query = self._watch_queries.get(edition.watch, "")
         store = DigestStore(file.parent, edition.timezone, edition.people, (edition.watch, query))
-        return TracedFile(file, FileSource(edition, form, query if store.is_of_series(path) else ""), path)
+        source = FileSource(edition, form, query if store.is_of_series(path) else "", language="")
+        return TracedFile(file, source, path)
 
 
 def load_stored(path: Path) -> StoredDigest:
@@ -212,26 +204,6 @@ def _measure_fit(candidate: TracedFile, text: str, news: FileNews) -> _SourceFit
         completeness=-missing,
         is_own_record=candidate.is_own_record,
         share_of_common_links=len(news.links & own_links) / max(len(news.links | own_links), 1),
-        has_same_title=_read_title(text, source) == source.edition.watch_title,
+        has_same_title=read_title(text, source) == source.edition.watch_title,
         has_known_query=bool(source.query),
     )
-
-
-def _read_title(text: str, source: FileSource) -> str:
-    """Return the title of the watch as a file has it, or else as its source has it."""
-    edition, pattern = source.edition, _TITLES.get(source.form)
-    match = pattern.search(text) if pattern and edition.watch else None
-    if match is None:
-        return edition.watch_title
-    title = _unescape(match["title"], source.form)
-    is_same = f": {title}".upper().endswith(f": {edition.watch_label}".upper())  # WEB_NAME may have a colon too
-    return edition.watch_title if is_same else title
-
-
-def _unescape(printed: str, form: Format) -> str:
-    if form == "json":
-        with suppress(ValueError):
-            return str(json.loads(printed))
-    if form == "markdown":
-        return re.sub(r"\\(.)", r"\1", printed)
-    return html.unescape(printed)

@@ -51,3 +51,11 @@ def test_an_address_that_an_earlier_release_asked_may_be_asked_again(index: Inde
     (entry,) = index.list_entries(KIND)
     index.put_entry(KIND, entry.key, {"address": CHANNEL.where, "secret": "ab", "answer": "asked"}, entry.version)
     assert may_ask_again(index, CHANNEL, NOON + DAY)
+
+
+def test_the_mail_is_in_the_language_of_the_digest_and_names_the_english_button(index: Index, mailbox: Mailbox) -> None:
+    config = make_mail_config(mailbox, web_address="https://news.example", digest_language="de")
+    ask_for_consent(index, config, CHANNEL, "ada", NOON)
+    (mail,) = mailbox.mails
+    assert mail["Subject"] == "Bestätigen Sie Ihre Adresse für Promi-News"
+    assert "wählen Sie „Confirm“" in mail.get_content()

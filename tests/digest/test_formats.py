@@ -36,8 +36,9 @@ def test_each_format_is_in_the_table_and_is_found_by_its_suffixes() -> None:
 
 
 @pytest.mark.parametrize("form", FILE_FORMATS)
-def test_a_hostile_headline_stays_text(form: Format) -> None:
-    assert HOSTILE in READERS[form](render(HOSTILE_EDITION, form))
+@pytest.mark.parametrize("language", ["en", "de"])
+def test_a_hostile_headline_stays_text(form: Format, language: str) -> None:
+    assert HOSTILE in READERS[form](render(HOSTILE_EDITION, form, language=language))
 
 
 def test_markdown_has_no_backslash_that_jekyll_would_print() -> None:

@@ -10,9 +10,11 @@ from unittest.mock import patch
 import pytest
 
 from aggregator.config import Config
+from aggregator.config.translation import gettext, use_language
 from aggregator.digest import FORMATS, file_name, render
 from aggregator.digest.file_news import FileNews
 from aggregator.digest.file_sources import SOURCES_FOLDER
+from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import BadInput
 from aggregator.index import open_index
@@ -72,6 +74,10 @@ class Desk:
         watch = get_watch(self.index, "client")
         edition = self.service.export(FRIDAY, FRIDAY, watch=watch)
         return render(replace(edition, first_day=None, is_export=False), "markdown")
+
+    def set_language(self, language):
+        self.config = self.config.model_copy(update={"digest_language": language})
+        self.service = replace(self.service, config=self.config)
 
     def change_watch(self, **fields):
         update_watch(self.index, "client", lambda watch: replace(watch, **fields))
@@ -160,6 +166,22 @@ def test_a_file_of_an_earlier_release_keeps_its_title(desk, form):
     assert path.read_bytes() == expected
 
 
+@pytest.mark.parametrize(("form", "language"), [("html", "de"), ("markdown", "pt"), ("text", "fr"), ("atom", "en")])
+@pytest.mark.parametrize("has_record", [True, False])
+def test_a_file_keeps_its_language_and_its_title_in_a_takedown(desk, form, language, has_record):
+    desk.set_language(language)
+    path = desk.write(FRIDAY, form, for_client=True)
+    desk.set_language("it")
+    desk.change_watch(title="Birch Ltd")
+    desk.write(FRIDAY, "csv", for_client=True)
+    if not has_record:
+        desk.lose_sources()
+    desk.forget("quay")
+    assert (sites_in(path), titles_in(path)) == ({"pier"}, {"ash "})
+    with use_language(language):
+        assert gettext(PLACEHOLDER) in path.read_text(encoding="utf-8")
+
+
 def test_the_first_file_of_a_client_settles_the_length_of_the_others(desk):
     short = replace(desk.service, config=desk.config.model_copy(update={"digest_events": 1}))
     short.get_digest(FRIDAY, get_watch(desk.index, "client"))
@@ -218,8 +240,10 @@ def test_a_takedown_reaches_a_subfolder_with_digests_of_its_own_and_a_linked_fil
 
 
 @pytest.mark.slow
-def test_no_file_keeps_a_removed_story_or_gets_other_news(desk_on_backend, rng):
+@pytest.mark.parametrize("language", ["en", "de"])
+def test_no_file_keeps_a_removed_story_or_gets_other_news(desk_on_backend, rng, language):
     desk = desk_on_backend
+    desk.set_language(language)
     written = {}  # for each file, what it had and what was hidden when it was written
     hidden, forgotten = set(), set()
     for step in range(90):

@@ -56,6 +56,21 @@ def test_a_day_is_sent_to_each_recipient_once_unless_again_is_set(subscriber: Su
     assert first["Message-ID"] != again["Message-ID"]
 
 
+def test_a_mail_is_translated_and_not_sent_again_in_another_language(subscriber: Subscriber, mailbox: Mailbox) -> None:
+    subscriber.index.put([make_full_story()])
+    for language in ("de", "fr"):
+        service = make_digest_service(
+            subscriber, mailbox=mailbox, digest_language=language, web_address="https://news.example"
+        )
+        list(service.send_due())
+    (mail,) = mailbox.mails
+    text, page = (part.get_content() for part in mail.iter_parts())
+    assert mail["From"] == "Promi-News <news@example.org>"
+    assert "1 Thema, 1 Minute Lesezeit" in text
+    assert "Abbestellen: https://news.example/" in text
+    assert xpath(page, "//a/text()")[-1] == "Abbestellen"
+
+
 def test_each_deliberate_repeat_gets_a_new_id_and_its_retry_keeps_it(subscriber: Subscriber) -> None:
     log = DigestLog(subscriber.index, "digest", ADA.text)
 

@@ -12,6 +12,7 @@ import typer
 from aggregator.cli.arguments.completion import complete_site
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import project
+from aggregator.config.settings import ENGLISH, list_digest_languages
 from aggregator.errors import BadInput
 from aggregator.fetch.identity import user_agent
 from aggregator.index.elastic.address import ElasticAddress
@@ -87,6 +88,7 @@ def create_project(
     _explain_credentials(index)
     if mismatch := describe_zone_mismatch(timezone):
         print_message(mismatch)
+    _mention_digest_language(languages or ())
     _print_next_steps(folder, contact, has_sites=not empty)
 
 
@@ -104,6 +106,13 @@ def _validate_index(address: str) -> str:
         raise BadInput("--index: use https://HOST:9200/NAME, and percent-encode '/', '?' and '#' in a password")
     ElasticAddress.parse(address)
     return address
+
+
+def _mention_digest_language(languages: Collection[str]) -> None:
+    codes = [f'"{code}"' for code in list_digest_languages() if code in languages and code != ENGLISH]
+    if codes:
+        advice = f"set DIGEST_LANGUAGE to {' or '.join(codes)} in settings/digest.py"
+        print_message(f"the digest's headings and dates are in English; to translate them, {advice}")
 
 
 def _explain_credentials(index: str) -> None:

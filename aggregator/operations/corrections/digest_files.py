@@ -51,7 +51,7 @@ def open_digest_folder(config: Config, index: Index) -> DigestFolder:
 def render_corrected(config: Config, index: Index, now: datetime, source: FileSource) -> str:
     """Return the text of a file with the corrections, and with the stories that replace a hidden lead."""
     edition = correct_edition(index, source.edition, lambda: _parse_query(config, index, now, source))
-    return render_file(edition, source.form, config, fall_back=True)
+    return render_file(edition, source.form, config, fall_back=True, language=source.language)
 
 
 def _has_story(record: Path, story_ids: Collection[str]) -> bool:

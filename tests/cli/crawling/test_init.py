@@ -189,3 +189,10 @@ def test_plain_pytest_runs_the_model_test_and_a_copy_for_a_spider_of_the_project
     result = subprocess.run(command, cwd=project, env=environment, capture_output=True, encoding="utf-8")
     assert "= 2 passed in " in result.stdout, result.stdout
     assert not (project / "var").exists()
+
+
+@pytest.mark.parametrize("language", ["de", "en"])
+def test_the_language_of_the_digest_is_mentioned_but_not_set(run: CliRunner, tmp_path: Path, language: str) -> None:
+    result = run("init", str(tmp_path / "new"), "--language", language)
+    assert (f'set DIGEST_LANGUAGE to "{language}"' in result.stderr) == (language == "de")
+    assert runpy.run_path(str(tmp_path / "new/settings/digest.py"))["DIGEST_LANGUAGE"] == "en"

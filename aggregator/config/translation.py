@@ -1,0 +1,99 @@
+"""Translates our own words and dates, with the gettext catalogues in `aggregator/locale/`.
+
+All text is English, except within `use_language`. Use that only to display something, so that no translation is stored.
+The results are plain text, which a template escapes like any other value. Babel is slow to import, and English doesn't
+need it.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from datetime import date
+from functools import cache
+from gettext import GNUTranslations, NullTranslations
+from io import BytesIO
+
+from aggregator.config.settings import ENGLISH, LOCALE_DIR, check_digest_language
+from aggregator.errors import BadInput
+
+_language = ContextVar("language", default=ENGLISH)
+
+
+@contextmanager
+def use_language(language: str) -> Iterator[None]:
+    """Translate into a language within the block, in this thread only. Raises BadInput if it has no catalogue."""
+    try:
+        token = _language.set(check_digest_language(language))
+    except ValueError as error:
+        raise BadInput(str(error)) from error
+    try:
+        yield
+    finally:
+        _language.reset(token)
+
+
+def get_language() -> str:
+    return _language.get()
+
+
+def gettext(message: str, **values: object) -> str:
+    """Translate a message, and fill in its placeholders, such as `%(name)s`."""
+    translation = _load_catalogue(get_language()).gettext(message)
+    return translation % values if values else translation
+
+
+def ngettext(singular: str, plural: str, count: int, **values: object) -> str:
+    """Translate a message in the form that a count needs. The placeholder `%(num)s` is that count."""
+    translation = _load_catalogue(get_language()).ngettext(singular, plural, count)
+    return translation % {"num": _format_count(count), **values}
+
+
+def in_quotes(words: str) -> str:
+    """Put words between the quotation marks of the language."""
+    return gettext("“%(words)s”", words=words)
+
+
+def with_colon(label: str) -> str:
+    """Append a colon to a label. French has a space before it."""
+    return gettext("%(label)s:", label=label)
+
+
+def format_full_date(day: date) -> str:
+    """Return a day in the form "Friday, 20 November 2026"."""
+    if get_language() == ENGLISH:
+        return f"{day:%A}, {day.day} {day:%B %Y}"
+    from babel.dates import format_date
+
+    return format_date(day, "full", locale=get_language())
+
+
+def format_day_and_month(day: date) -> str:
+    """Return a day in the form "20 November"."""
+    if get_language() == ENGLISH:
+        return f"{day.day} {day:%B}"
+    from babel.dates import format_skeleton
+
+    return format_skeleton("MMMMd", day, locale=get_language())
+
+
+def _format_count(count: int) -> str:
+    if get_language() == ENGLISH:
+        return f"{count:,}"
+    from babel.numbers import format_decimal
+
+    return format_decimal(count, locale=get_language())
+
+
+@cache
+def _load_catalogue(language: str) -> NullTranslations:
+    """Compile a catalogue in memory, so that the package needs no build step."""
+    if language == ENGLISH:
+        return NullTranslations()
+    from babel.messages.mofile import write_mo
+    from babel.messages.pofile import read_po
+
+    compiled = BytesIO()
+    with (LOCALE_DIR / f"{language}.po").open("rb") as file:
+        write_mo(compiled, read_po(file))
+    compiled.seek(0)
+    return GNUTranslations(compiled)
