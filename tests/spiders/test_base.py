@@ -402,3 +402,11 @@ def test_accept_language_is_the_language_of_the_site() -> None:
     settings = Settings()
     type("Site", (NewsSpider,), {"name": "site", "language": "fr"}).update_settings(settings)
     assert settings["DEFAULT_REQUEST_HEADERS"]["Accept-Language"] == "fr"
+
+
+def test_the_stories_of_the_last_weeks_are_requested_newest_first(runner: CrawlRunner, site: MockSite) -> None:
+    dates = {site.add_story(f"/story/{days}"): (NOW - timedelta(days=days)).isoformat() for days in range(1, 13)}
+    entries = "".join(f"<url><loc>{site.url(path)}</loc><lastmod>{at}</lastmod></url>" for path, at in dates.items())
+    site.put("/map.xml", f"<urlset>{entries}</urlset>")
+    runner.crawl({"sitemaps": (site.url("/map.xml"),)}, [site.address], CONCURRENT_REQUESTS=1)
+    assert [path for path, _ in site.requests if path in dates] == list(dates)

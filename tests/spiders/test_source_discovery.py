@@ -140,3 +140,10 @@ def test_a_story_with_status_202_is_scheduled_for_a_retry(runner: CrawlRunner, s
     (record,) = runner.get_records(site.url("/story/1"))
     assert record is not None
     assert record.next_due is not None
+
+
+def test_no_other_source_is_sought_while_one_feed_works(runner: CrawlRunner, site: MockSite) -> None:
+    feeds = (site.url("/missing"), site.add_feed("/news.xml", "/story/1"))
+    result = runner.crawl({"feeds": feeds}, [site.address])
+    assert result.counts.unread == 1
+    assert site.statuses("/") == []

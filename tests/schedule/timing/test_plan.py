@@ -228,3 +228,12 @@ def test_an_overdue_crawl_waits_for_the_end_of_the_quiet_hours(
     record_run(index, "crawl a", clock)
     (job,) = plan.jobs(index, NOON + timedelta(hours=hours_later))
     assert job.due == NOON + timedelta(hours=due_after_h)
+
+
+def test_cron_expressions_are_read_in_the_time_zone_of_the_project(config, index, clock):
+    config = config.model_copy(update={"jobs": {"digest": "0 6 * * *"}, "timezone": "Asia/Tokyo"})
+    plan = Plan(config, {"a": "0 5 * * *"})
+    for job in ("crawl a", "digest"):
+        record_run(index, job, clock)
+    delays = {job.name: job.due - NOON for job in plan.jobs(index, clock())}
+    assert delays == {"crawl a": timedelta(hours=8), "digest": timedelta(hours=9)}
