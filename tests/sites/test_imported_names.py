@@ -89,3 +89,31 @@ def test_web_pages_show_the_stored_name_of_a_site_whose_spec_has_none(index: Ind
     store_site_names(index, {"lantern": "The Lantern Post"})
     context = AppContext(Config.load(), index, Gazetteer.of([]), lambda: Clock.of("UTC"), site_names={"lantern": ""})
     assert context.site_name("lantern") == "The Lantern Post"
+
+
+@pytest.mark.parametrize(
+    ("base", "docstring", "names"),
+    [
+        (NewsSpider, "lantern.", {}),
+        (NewsSpider, None, {}),
+        (object, "Fetches the links that the press office sends us.", {}),
+        (NewsSpider, "Lantern.", {"lantern": "Lantern"}),
+        (NewsSpider, "lantern: it spells its name like this.", {"lantern": "lantern"}),
+    ],
+)
+def test_only_a_name_for_readers_stays(index: Index, base: type, docstring: str | None, names: dict[str, str]) -> None:
+    store_site_names(index, {"lantern": "An earlier docstring"})
+    SiteDetails(index).update_name("lantern", type("Lantern", (base,), {"name": "lantern", "__doc__": docstring}))
+    assert load_site_names(index) == names
+
+
+def test_a_crawl_also_corrects_the_name_of_a_site_that_it_leaves_out(tmp_path: Path, site: MockSite) -> None:
+    project = Project(tmp_path, site.address)
+    for name in ("lantern", "quay"):
+        source = generate_spider(name, SourceCandidates((site.add_feed("/feed"),)))
+        (project.sites_dir / f"{name}.py").write_text(source, encoding="utf-8")
+    with closing(open_index(project.index)) as index:
+        store_site_names(index, {"lantern": "lantern"})
+    project.crawl("quay", READ_PROCESSES="1")
+    with closing(open_index(project.index)) as index:
+        assert load_site_names(index) == {}
