@@ -4,6 +4,7 @@ import json
 import logging
 import re
 import traceback
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
@@ -22,6 +23,7 @@ _SECRET = re.compile(
     \s* [=:] \s*) (?:(?:bearer|basic|apikey)\s+)? ("[^"]*" | '[^']*' | [^\s,;&)\]}]+)"""
 )
 _FIELD = re.compile(r"(?:^|(?<=\s))(?P<name>[a-z][a-z_]*)=(?P<value>\S*)")
+_PLACEHOLDER = re.compile(r"%%|(?P<field>(?<!\S)[a-z][a-z_]*=)?%(?:\(\w+\))?[-+#\d.]*[a-zA-Z]")
 _TRAILING_URL = re.compile(r"(?:^|(?<=\s))https?://\S+$")
 
 
@@ -41,7 +43,7 @@ class JsonFormatter(logging.Formatter):
         fields: dict[str, Any] = {
             "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname,
-            **_parse_message(_clean(record.getMessage())),
+            **_parse_message(_clean(record.getMessage()), list(_format_fields(record))),
             "logger": record.name,
         }
         spider_name = getattr(getattr(record, "spider", None), "name", "")
@@ -64,10 +66,45 @@ def _clean(text: str) -> str:
     return redact_secrets(sanitize(text))[:MAX_MESSAGE_CHARS]
 
 
-def _parse_message(message: str) -> dict[str, Any]:
-    """Split a message of the form "event name=value ... URL" into fields."""
-    fields: dict[str, Any] = {match["name"]: _parse_value(match["value"]) for match in _FIELD.finditer(message)}
-    event = _FIELD.sub("", message).strip()
+def _format_fields(record: logging.LogRecord) -> Iterator[str]:
+    """Yield "name=value" for each `name=%s` in the record's format string."""
+    placeholders = [match for match in _PLACEHOLDER.finditer(str(record.msg)) if match[0] != "%%"]
+    if isinstance(record.args, Mapping):
+        arguments: list[object] = [record.args] * len(placeholders)
+    else:
+        arguments = [(argument,) for argument in record.args or ()]
+    if len(arguments) != len(placeholders):  # it has no arguments, or a rare placeholder such as %*d
+        return
+    for placeholder, argument in zip(placeholders, arguments, strict=True):
+        if placeholder["field"]:
+            yield _clean(placeholder[0] % argument)
+
+
+def _find_field_end(message: str, field: re.Match[str], whole_fields: Sequence[str]) -> int:
+    """Return where a field ends. One that is not among *whole_fields* ends at the next space."""
+    rest = message[field.start() :]
+    for whole in whole_fields:
+        if whole.startswith(rest):  # the message ends here, and may have been cut
+            return len(message)
+        if rest.startswith(whole):
+            suffix = field[0][len(whole) :].rstrip(":;,")  # such as a unit
+            return field.start() + len(whole) + len(suffix)
+    return field.end()
+
+
+def _parse_message(message: str, whole_fields: Sequence[str]) -> dict[str, Any]:
+    """Split a message of the form "event name=value ... URL" into fields.
+
+    whole_fields: these only show where values end. All text comes from the message, which was redacted as a whole.
+    """
+    fields: dict[str, Any] = {}
+    event = ""
+    position = 0
+    while field := _FIELD.search(message, position):
+        event += message[position : field.start()].rstrip()
+        position = _find_field_end(message, field, whole_fields)
+        fields[field["name"]] = _parse_value(message[field.start("value") : position])
+    event = (event + message[position:]).strip()
     if url := _TRAILING_URL.search(event):
         fields.setdefault("url", url[0])
         event = event[: url.start()]
@@ -76,6 +113,8 @@ def _parse_message(message: str) -> dict[str, Any]:
 
 
 def _parse_value(text: str) -> str | int:
+    if text.startswith(REDACTED):  # the rest of a secret that has spaces
+        return REDACTED
     return int(text) if text.isdecimal() and len(text) <= MAX_INT_DIGITS else text
 
 

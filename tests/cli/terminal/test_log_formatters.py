@@ -4,6 +4,7 @@ import io
 import json
 import logging
 from collections.abc import Callable
+from random import Random
 from typing import Any
 
 import pytest
@@ -109,3 +110,29 @@ def test_a_server_writes_dated_lines_or_json(
         log.start_dated("INFO")
         logging.getLogger("aggregator.tests").info("serving")
         assert capsys.readouterr().err.startswith(prefix)
+
+
+@pytest.mark.parametrize(
+    ("call", "expected"),
+    [
+        (("failed reason=%s %s", "http 404", "https://a.example/"), {"event": "failed", "reason": "http 404"}),
+        (("unreadable site=%s: %s", "quay", "no XML"), {"event": "unreadable: no XML", "site": "quay"}),
+        (("%d%% of %s by=%s", 5, "it", "Ada Lind"), {"event": "5% of it", "by": "Ada Lind"}),
+        (("done by=%(name)s", {"name": "Ada Lind"}), {"event": "done", "by": "Ada Lind"}),
+        (("done by=%s took=%ds", "", 5), {"event": "done", "by": "", "took": "5s"}),
+        (("failed reason=%s", "a " * 2000), {"event": "failed"}),
+        (("failed reason=%s", "bad token=verysecret here"), {"event": "failed", "reason": "bad token=*** here"}),
+        (("failed password=%s", "very secret"), {"event": "failed", "password": "***"}),
+        (("Cookie: session=%s", "verysecret"), {"event": "Cookie: ***", "session": None}),
+    ],
+)
+def test_a_value_is_whole_and_has_no_secret(log_json: LogJson, call: tuple[Any, ...], expected: dict[str, Any]) -> None:
+    record = log_json(*call)
+    assert {name: record.get(name) for name in expected} == expected
+
+
+def test_any_words_stay_in_their_field(log_json: LogJson, rng: Random) -> None:
+    for _ in range(30):
+        reason = " ".join(rng.choices(["http", "%s", "site=other", "reason=x", "https://a.example/", "a:"], k=3))
+        record = log_json("failed site=%s reason=%s", "quay", reason)
+        assert (record["event"], record["site"], record["reason"]) == ("failed", "quay", reason)
