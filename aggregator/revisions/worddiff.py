@@ -31,11 +31,12 @@ class DiffSegment:
     text: str
 
 
-def diff(before: str, after: str) -> tuple[DiffSegment, ...]:
+def diff(before: str, after: str, *, max_island_words: int = MAX_ISLAND_WORDS) -> tuple[DiffSegment, ...]:
     """Return the segments that are unchanged, deleted and inserted between two texts.
 
     Apart from white space, the `same` and `gone` segments add up to *before*, and `same` and `new` to *after*.
     Paragraphs are compared first, then the words of those that changed, which bounds the running time.
+    max_island_words: so many unchanged words between two changes are reported as deleted and inserted too.
     """
     old, new = _split_paragraphs(before), _split_paragraphs(after)
     segments: list[DiffSegment] = []
@@ -43,7 +44,7 @@ def diff(before: str, after: str) -> tuple[DiffSegment, ...]:
         if is_same:
             segments.append(DiffSegment("same", _join_unchanged(old[in_old], new[in_new])))
         else:
-            segments += _diff_words("".join(old[in_old]), "".join(new[in_new]))
+            segments += _diff_words("".join(old[in_old]), "".join(new[in_new]), max_island_words)
     return tuple(_merge_adjacent(segments))
 
 
@@ -74,7 +75,7 @@ def _split_words(text: str) -> list[str]:
     return [match[0] for match in islice(_WORD.finditer(text), MAX_COUNTED_WORDS)]
 
 
-def _diff_words(before: str, after: str) -> Iterator[DiffSegment]:
+def _diff_words(before: str, after: str, max_island_words: int) -> Iterator[DiffSegment]:
     """Yield the segments of a run of changed paragraphs."""
     old, new = _TOKEN.findall(before), _TOKEN.findall(after)
     if max(len(old), len(new)) > MAX_WORDS:
@@ -85,7 +86,7 @@ def _diff_words(before: str, after: str) -> Iterator[DiffSegment]:
         is_at_start = in_old.start == 0 or in_new.start == 0
         is_at_end = in_old.stop == len(old) and in_new.stop == len(new)
         word_count = in_new.stop - in_new.start
-        is_island = word_count <= MAX_ISLAND_WORDS and not is_at_start and not is_at_end
+        is_island = word_count <= max_island_words and not is_at_start and not is_at_end
         if is_same and not is_island:
             yield DiffSegment("same", _join_unchanged(old[in_old], new[in_new]))
         else:

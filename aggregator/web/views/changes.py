@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from aggregator.digest.excerpt import excerpt
 from aggregator.model import EditKind, Revision, Story
 from aggregator.revisions.worddiff import DiffSegment, diff
 from aggregator.text.printable import sanitize
+from aggregator.web.views.excerpt_diff import diff_excerpts
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,8 +39,8 @@ def text_changes(story: Story, *, with_texts: bool) -> tuple[TextChange, ...]:
         change = TextChange(
             number=earlier.number,
             fetched=earlier.fetched,
-            title=diff(sanitize(earlier.title), sanitize(later.title)),
-            excerpt=diff(sanitize(excerpt(earlier.body)), sanitize(excerpt(later.body))),
+            title=diff(sanitize(earlier.title), sanitize(later.title), max_island_words=0),
+            excerpt=diff_excerpts(earlier.body, later.body),
             kind=edit.kind if edit else None,
             share=edit.share if edit else 0.0,
             is_minor=edit.is_minor if edit else False,
