@@ -242,3 +242,19 @@ def test_a_consent_wall_is_named_and_the_documented_cookie_goes_only_to_its_site
     assert site.request_headers[STORY]["Cookie"] == "consent=yes"
     assert other.request_headers["/feed"].keys().isdisjoint({"Cookie", "X-Edition"})
     assert [story.kind for story in project.stories().values()] == ["story"]
+
+
+def test_an_export_gets_one_line_and_keeps_its_file_if_the_index_is_down(project):
+    export = project.folder / "out.json"
+    export.write_text("yesterday")
+    with reserve_closed_port() as port:
+        result = crawl(project, "-O", "out.json", INDEX=f"http://127.0.0.1:{port}/stories")
+    (line,) = result.stderr.splitlines()
+    assert f"Elasticsearch at http://127.0.0.1:{port}: connection refused; is it running? Start it" in line
+    assert (result.returncode, export.read_text()) == (0, "yesterday")
+
+
+def test_a_backfill_with_an_export_leaves_no_failed_page_for_ordinary_crawls(project, site):
+    site.responses[STORY] = MockResponse(b"down", 500)
+    crawl(project, "-O", "out.json", "-a", "backfill_since=2000-01-01", RETRY_TIMES="0")
+    assert project.page_record(site.url(STORY)).next_due is None

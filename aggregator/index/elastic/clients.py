@@ -116,7 +116,7 @@ def scheme_advice(error: TransportError, url: str) -> str:
 def connection_advice(error: TransportError) -> str:
     """What to do about a request that got no response."""
     if not isinstance(error, SSLError):
-        return "is it running?"
+        return "is it running? Start it, or correct its address in the setting INDEX"
     if any(reason in str(error) for reason in _STRICT_CHECKS):
         return (
             "Python 3.13 and later require extensions that certificates from older versions of Elasticsearch lack. "

@@ -1,10 +1,12 @@
 """Reads from a server's response whether a request has failed, and why."""
 
+import socket
+import ssl
 from collections.abc import Mapping
 from http.client import responses as status_phrases
 from typing import Any
 
-from elasticsearch import ApiError, TransportError
+from elasticsearch import ApiError, ConnectionTimeout, TransportError
 
 BLOCK_ERROR = "cluster_block_exception"  # for a block on an index as well as on the cluster
 _DISK_FULL_MESSAGES = ("flood-stage", "read-only-allow-delete", "read-only / allow delete")
@@ -33,7 +35,31 @@ def error_reason(error: ApiError | TransportError) -> str:
         reason = root_reason(body.get("error") or shard_failure(body) or error.message)
         is_error_page = reason.startswith("<")
         return status_phrases.get(error.meta.status, "an error page") if is_error_page else reason
-    return root_reason(error)
+    return root_reason(_describe_no_response(error))
+
+
+def _describe_no_response(error: TransportError) -> str:
+    """Return the cause, such as "connection refused", without the exceptions in which the client has wrapped it."""
+    if isinstance(error, ConnectionTimeout):
+        return "connection timed out"
+    cause = _unwrap(error)
+    if isinstance(cause, socket.gaierror):
+        return "the host name could not be resolved"
+    if isinstance(cause, ssl.SSLError):
+        return f"TLS error: {cause}"
+    if isinstance(cause, OSError):
+        return (cause.strerror or str(cause)).lower()
+    return str(cause.message if isinstance(cause, TransportError) else cause)
+
+
+def _unwrap(error: BaseException) -> BaseException:
+    """Return the operating system's error inside an exception, or else the innermost one."""
+    if isinstance(error, OSError):
+        return error
+    for inner in (*getattr(error, "errors", ()), error.__cause__, *error.args):
+        if isinstance(inner, BaseException):
+            return _unwrap(inner)
+    return error
 
 
 def shard_failure(response: Mapping[str, Any]) -> object:
