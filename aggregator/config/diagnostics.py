@@ -45,22 +45,37 @@ def reject_misspelled_variables(variables: Collection[str], valid_names: Collect
 
 
 def find_misspelled_settings(settings: Collection[str], valid_names: Collection[str]) -> dict[str, str]:
-    """Map each unknown name in settings/ to the missing setting that it resembles.
+    """Map each unknown name in settings/ to a setting that is one letter away, or a missing one that it resembles.
 
     This is only grounds for a warning, because a project may define settings of its own.
     """
     missing = [name for name in valid_names if name not in settings]
     misspelled = {}
     for name in set(settings) - set(valid_names) - SIMILAR_SCRAPY_SETTINGS:
-        if matches := get_close_matches(name, missing, 1, MIN_SIMILARITY):
+        matches = [valid for valid in valid_names if _is_one_letter_away(name, valid)]
+        matches += get_close_matches(name, missing, 1, MIN_SIMILARITY)
+        if matches and not _has_own_prefix(name, matches[0]):
             misspelled[name] = matches[0]
     return misspelled
+
+
+def _is_one_letter_away(name: str, other: str) -> bool:
+    """Whether a letter is wrong, added, missing or swapped with the next. RapidFuzz would slow down every start."""
+    while name and name[:1] == other[:1]:
+        name, other = name[1:], other[1:]
+    is_swapped = name[:2] == other[:2][::-1] and name[2:] == other[2:]
+    return is_swapped or name[1:] in (other, other[1:]) or name == other[1:]
+
+
+def _has_own_prefix(name: str, setting: str) -> bool:
+    """Whether a name is the project's own, such as MY_TIMEZONE. Our prefix belongs only in the environment."""
+    return name.endswith(f"_{setting}") and not name.startswith(PREFIX)
 
 
 @cache
 def warn_misspelled(name: str, intended: str) -> None:
     """Log the warning once per process."""
-    log.warning("Unknown setting %s in settings/; did you mean %s? Using its default value", name, intended)
+    log.warning("Unknown setting %s in settings/; did you mean %s?", name, intended)
 
 
 def format_validation_error(error: Any) -> str:

@@ -11,7 +11,8 @@ from scrapy.exceptions import ScrapyDeprecationWarning
 from scrapy.http import Request
 from scrapy.settings import SETTINGS_PRIORITIES, BaseSettings, default_settings
 
-from aggregator.config.settings import MAX_DOWNLOAD_BYTES, from_environment
+from aggregator.config.diagnostics import find_misspelled_settings, warn_misspelled
+from aggregator.config.settings import MAX_DOWNLOAD_BYTES, Config, from_environment
 from aggregator.errors import BadSetting
 from aggregator.fetch.browser_settings import playwright_settings
 from aggregator.fetch.identity import user_agent
@@ -135,6 +136,8 @@ class Fetch:
             settings.set(name, enabled, priority="addon")
         _add_extensions(settings, is_backfill=bool(getattr(self._crawler.spider, "backfill_since", "")))
         _silence_parse_command(self._crawler)
+        if is_started_by_scrapy(settings):
+            _warn_of_misspellings(settings)
 
     def _review_components(self, settings: BaseSettings, handlers: dict[str, str | None]) -> None:
         """Follow the project's choice of components where that is safe, and warn where it is overruled."""
@@ -155,6 +158,14 @@ class Fetch:
         limit = self._crawler.settings.getint("CONCURRENT_REQUESTS_PER_DOMAIN")
         pause_max_s = self._crawler.settings.getfloat("RETRY_AFTER_MAX_S")
         return HostThrottles(limit, pause_max_s, lambda: is_interrupted(self._crawler))
+
+
+def _warn_of_misspellings(settings: BaseSettings) -> None:
+    """Warn of names that are one letter away from a setting. A project that only uses the add-on lacks most of them."""
+    valid_names = [name.upper() for name in Config.model_fields]
+    own_names = [name for name in settings if settings.getpriority(name) == SETTINGS_PRIORITIES["project"]]
+    for name, intended in find_misspelled_settings([*own_names, *valid_names], valid_names).items():
+        warn_misspelled(name, intended)
 
 
 def _merge_middlewares(settings: BaseSettings) -> dict[Any, int | None]:

@@ -135,3 +135,13 @@ def test_an_import_error_in_the_settings_names_the_folder(tmp_path: Path, monkey
             Config.load()
     finally:
         sys.modules.update(original_modules)
+
+
+@pytest.mark.parametrize("name", ["TIMEZOME", "TIMEZON", "TIME_ZONE", "TIMEZOEN", "XIMEZONE"])
+def test_a_name_one_letter_away_is_reported_beside_the_real_setting(name: str) -> None:
+    assert find_misspelled_settings({name, "TIMEZONE"}, ["TIMEZONE"]) == {name: "TIMEZONE"}
+
+
+@pytest.mark.parametrize("names", [{"MY_TIMEZONE"}, {"MY_TIMEZONE", "_TIMEZONE", "TIMEZONE_2", "TIMELINE", "TIMEZONE"}])
+def test_a_projects_own_setting_is_not_reported(names: set[str]) -> None:
+    assert not find_misspelled_settings(names, ["TIMEZONE"])

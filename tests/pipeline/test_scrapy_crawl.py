@@ -258,3 +258,9 @@ def test_a_backfill_with_an_export_leaves_no_failed_page_for_ordinary_crawls(pro
     site.responses[STORY] = MockResponse(b"down", 500)
     crawl(project, "-O", "out.json", "-a", "backfill_since=2000-01-01", RETRY_TIMES="0")
     assert project.page_record(site.url(STORY)).next_due is None
+
+
+def test_scrapy_warns_of_a_misspelt_setting(project, site):
+    site.add_feed("/feed")
+    append(project.folder / "settings" / "crawl.py", 'TIMEZOME = "UTC"')
+    assert crawl(project).stderr.count("did you mean TIMEZONE?") == 1
