@@ -254,6 +254,14 @@ def test_an_export_gets_one_line_and_keeps_its_file_if_the_index_is_down(project
     assert (result.returncode, export.read_text()) == (0, "yesterday")
 
 
+def test_an_export_is_called_partial_only_if_it_lacks_a_stored_story(project, site):
+    crawl(project)
+    assert crawl(project, "-O", "out.json", "-a", "refetch_days=7").stderr == ""
+    site.put("/story/boat", make_article_html("Nova Vale buys a boat"))
+    site.add_feed("/feed", "/story/boat")
+    assert "exported 1 story. To write all stored stories" in crawl(project, "-O", "out.json").stderr
+
+
 def test_a_backfill_with_an_export_leaves_no_failed_page_for_ordinary_crawls(project, site):
     site.responses[STORY] = MockResponse(b"down", 500)
     crawl(project, "-O", "out.json", "-a", "backfill_since=2000-01-01", RETRY_TIMES="0")
