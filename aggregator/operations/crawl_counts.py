@@ -51,6 +51,7 @@ class CrawlCounts:
 
     backfill: how far back `crawl --since` has got; None in an ordinary crawl.
     notice: what the user must be told once, even by a crawl that is otherwise quiet.
+    is_again: `crawl --again` has added pages that are not due, so the next crawl may not fetch the skipped ones.
     """
 
     sources: int = 0
@@ -85,6 +86,7 @@ class CrawlCounts:
     other_items: int = field(default=0, compare=False)
     backfill: BackfillReport | None = field(default=None, compare=False)
     notice: str = field(default="", compare=False)
+    is_again: bool = field(default=False, compare=False, kw_only=True)
 
     @property
     def all_failures(self) -> Counter[str]:

@@ -15,6 +15,7 @@ MISSING_STORY_PAUSES = (timedelta(hours=1), timedelta(days=1))
 FIRST_PAUSE = timedelta(minutes=10)  # doubles after each failure
 MAX_PAUSE = timedelta(days=1)
 MIN_DEAD_PAUSE = timedelta(minutes=30)  # before a dead page is retried because a feed still lists it
+AGAIN_DAYS = 7  # `crawl --again` fetches the pages that were discovered within so many days
 
 
 def after_success(record: PageRecord, now: datetime, ages_h: Sequence[float] = RECHECK_AGES_H) -> PageRecord:

@@ -1,8 +1,9 @@
 """Shows the counts of a crawl: a live table while it runs, and a summary at the end."""
 
+import shlex
 import shutil
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from textwrap import fill
 from types import MappingProxyType
@@ -16,6 +17,7 @@ from aggregator.drops import NoIndex, SearchRefused
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import SiteState, site_state, site_status
 from aggregator.operations.site_summary import format_reasons, format_state, format_totals, group_sites
+from aggregator.pipeline.recheck import AGAIN_DAYS
 from aggregator.text.counts import pluralize
 from aggregator.text.printable import sanitize
 
@@ -38,6 +40,7 @@ COUNT_MESSAGES = {  # by attribute of CrawlCounts; each follows its number
     "unasked": "not requested, because the crawl was stopped",
     "pending": "fetched but not indexed yet; the next crawl will index them",
 }
+AGAIN_MESSAGES = COUNT_MESSAGES | {"skipped": "left out; raise MAX_STORIES_PER_CRAWL to fetch them all again"}
 
 
 class CrawlProgress:
@@ -120,6 +123,28 @@ def print_report(
         console.out(line, highlight=False)
 
 
+def explain_idle_crawl(all_counts: Collection[CrawlCounts], named_sites: Sequence[str]) -> str:
+    """Return why a finished crawl has fetched no page. named_sites: those on its command line.
+
+    The text is empty if the crawl has fetched something, or has read no source, which the report explains.
+    """
+    has_output = any(counts.fetched or counts.yielded_items for counts in all_counts)
+    if has_output or not any(counts.sources for counts in all_counts):
+        return ""
+    is_again = any(counts.is_again for counts in all_counts)
+    if any(counts.failed for counts in all_counts):
+        reason = "every attempt failed"
+    elif is_again:
+        reason = f"--again found none from the last {AGAIN_DAYS} days"
+    else:
+        reason = "no new story was found and no page is due for a recheck"
+    explanation = f"no page was fetched, because {reason}"
+    if is_again:
+        return explanation
+    command = shlex.join(["aggregator", "crawl", "--again", *named_sites])
+    return f"{explanation}; `{command}` fetches the pages of the last {AGAIN_DAYS} days"
+
+
 def summary_lines(
     counts_by_site: Mapping[str, CrawlCounts], previous: Mapping[str, SiteState] = NO_STATES
 ) -> Iterator[str]:
@@ -176,7 +201,8 @@ def _site_summary(counts: CrawlCounts) -> Iterator[str]:
     if counts.discovery_failed["off site"]:
         yield "its feed only links to another domain; add that domain to the spider's allowed_domains"
     yield from _own_code_summary(counts)
-    for attribute, message in COUNT_MESSAGES.items():
+    messages = AGAIN_MESSAGES if counts.is_again else COUNT_MESSAGES
+    for attribute, message in messages.items():
         if count := getattr(counts, attribute):
             yield f"{count} {message}"
 

@@ -42,7 +42,7 @@ class SourcePoller:
         """Load what the last crawl has learnt about the site. Raises IndexUnavailable."""
         state = await asyncio.to_thread(DiscoveryState.load, self._run.index, self._spider.name, self._spider.sources)
         self.previous = state.without_future_times(self._now)
-        self.reader = SourceReader(self._spider, self.fetcher, self._recorder, self.previous)
+        self.reader = SourceReader(self._spider, self.fetcher, self._recorder, self.previous, again=self._run.again)
         self._spider.moved_to.update(self.previous.domains)
 
     async def poll_all(self, sources: Sequence[Source], *, is_successor: bool = False) -> bool:

@@ -13,7 +13,7 @@ from aggregator.pipeline.run import Run
 from aggregator.spiders.discovery.recorder import DiscoveredStory
 from aggregator.spiders.discovery.site import Site
 from aggregator.spiders.discovery.sources import Discovery
-from aggregator.spiders.support.refetching import find_pages_to_refetch
+from aggregator.spiders.support.refetching import find_pages_to_refetch, find_recent_pages
 
 
 class DuePages:
@@ -32,7 +32,7 @@ class DuePages:
         is_taken_down = partial(self._run.takedown_gate.takedowns.has, site)
         self._due = {record.url: record for record in backlog if not is_taken_down(record.url)}
         needs_headlines = any(_may_need_entry(record) for record in self._due.values())
-        discovery = Discovery(self._spider, self._run, unconditional=needs_headlines)
+        discovery = Discovery(self._spider, self._run, unconditional=needs_headlines or self._run.again)
         await discovery.discover()
         self._found = discovery.found
         for url, story in self._found.items():
@@ -45,12 +45,21 @@ class DuePages:
         return self._found
 
     async def choose(self, refetch_days: float, counts: CrawlCounts) -> list[PageRecord]:
-        """Return the pages to fetch now, newest first, and add their numbers to *counts*."""
+        """Return the pages to fetch now, newest first, and add their numbers to *counts*.
+
+        The pages that only `crawl --again` asks for come last, so that the limit of a crawl delays no news.
+        """
         if refetch_days:
             self._due |= await asyncio.to_thread(find_pages_to_refetch, self._run, self._spider.name, refetch_days)
+        due_urls = set(self._due)
+        if self._run.again:
+            counts.is_again = True
+            listed = {url: story.record for url, story in self._found.items()}
+            self._due |= await asyncio.to_thread(find_recent_pages, self._run, self._spider.name, listed)
         counts.discovered += len(self._due.keys() | self._found.keys())
         counts.not_due += len(self._found.keys() - self._due.keys())
-        return _sort_by_urgency(self._due.values(), self._found)
+        records = _sort_by_urgency(self._due.values(), self._found)
+        return sorted(records, key=lambda record: record.url not in due_urls)
 
 
 def _may_need_entry(record: PageRecord) -> bool:

@@ -148,6 +148,10 @@ class PageOutcomes:
         link = None if record.story else self._builder.get_link(record)
         return link is not None and self._outlets.is_out_of_reach(link, failed_url, reason)
 
+    def _uses_retry(self, record: PageRecord) -> bool:
+        """Whether a failure counts against a page. Repeating `crawl --again` in an outage must not make it dead."""
+        return not self._run.again or recheck.is_due(record, datetime.now(UTC))
+
     async def _record_unchanged(self, record: PageRecord, page: Page) -> None:
         self._counts.fetched += 1
         self._counts.unchanged += 1
@@ -161,7 +165,8 @@ class PageOutcomes:
         record = replace(record, outcome=Gone.reason, failures=failures, etag=None, last_modified=None)
         reason = failure_reason(page.status)
         max_failures = self._spider.config.max_failures
-        record = recheck.after_failure(record, page.fetched, reason, permanent=True, max_failures=max_failures)
+        if self._uses_retry(record):
+            record = recheck.after_failure(record, page.fetched, reason, permanent=True, max_failures=max_failures)
         await self._run.write_record(record)
 
     async def _record_failure(self, record: PageRecord, reason: str, *, is_gone: bool = False) -> Item | None:
@@ -171,7 +176,7 @@ class PageOutcomes:
         is_pages_fault = reason not in NOT_THE_PAGES_FAULT or not self._spider.is_ours(record.url)
         if self._record_backfill_failure:
             await self._record_backfill_failure(record, reason)
-        elif is_pages_fault and not is_site_down:
+        elif is_pages_fault and not is_site_down and self._uses_retry(record):
             record = recheck.after_failure(record, datetime.now(UTC), reason, is_gone, self._spider.config.max_failures)
             headline = self._builder.get_headline(record)
             if record.dead and not is_gone and record.story is None and headline and headline.title:

@@ -1,15 +1,18 @@
-"""Chooses the pages that `scrapy crawl SITE -a refetch_days=N` downloads again."""
+"""Chooses the pages that `scrapy crawl SITE -a refetch_days=N` and `aggregator crawl --again` download again."""
 
 import logging
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from aggregator.drops import TakedownRequested
 from aggregator.model import PageRecord
+from aggregator.pipeline.recheck import AGAIN_DAYS
 from aggregator.pipeline.run import Run
 from aggregator.text.counts import pluralize
 
 log = logging.getLogger(__name__)
+POST_KINDS = ("post", "video")  # the values of `Headline.kind`
 
 
 def find_pages_to_refetch(run: Run, site: str, days: float) -> dict[str, PageRecord]:
@@ -34,7 +37,33 @@ def find_pages_to_refetch(run: Run, site: str, days: float) -> dict[str, PageRec
     return records
 
 
+def find_recent_pages(run: Run, site: str, listed: Mapping[str, PageRecord]) -> dict[str, PageRecord]:
+    """Return, by URL, the pages for `crawl --again`. Unlike `refetch_days`, it includes those that have failed.
+
+    listed: by URL, the records of the pages that the sources list now. A scan may not yet show what has just been
+    written to them. Raises IndexUnavailable.
+    """
+    now = datetime.now(UTC)
+    records = {}
+    for stored in run.index.scan_pages(site):
+        record = listed.get(stored.url, stored)
+        if record.is_history or not _is_recent(record, AGAIN_DAYS, now):
+            continue
+        is_page = record.outcome or record.failures  # the page log also has the feeds, sitemaps and listings
+        is_taken_down = record.outcome == TakedownRequested.reason or run.takedown_gate.takedowns.has(site, record.url)
+        if is_page and not is_taken_down:
+            records[record.url] = replace(record, etag=None, last_modified=None)
+    # A video or a post is only ever read from its feed.
+    unlisted_ids = [record.story for url, record in records.items() if record.story and url not in listed]
+    post_ids = {story.id for story in run.index.get(unlisted_ids) if story and story.kind in POST_KINDS}
+    return {url: record for url, record in records.items() if record.story not in post_ids}
+
+
 def should_refetch(record: PageRecord, days: float, now: datetime) -> bool:
     """Return whether a page was discovered within so many days before *now*, was processed, and is still requested."""
+    return _is_recent(record, days, now) and not record.dead and record.outcome not in (None, TakedownRequested.reason)
+
+
+def _is_recent(record: PageRecord, days: float, now: datetime) -> bool:
     age_days = (now - record.first_seen) / timedelta(days=1)
-    return age_days <= days and not record.dead and record.outcome not in (None, TakedownRequested.reason)
+    return age_days <= days
