@@ -16,7 +16,7 @@ from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.identity import user_agent
 from aggregator.fetch.retry import BACKOFF_MAX_S
 from aggregator.fetch.transfer.connection import ANNOUNCED_LENGTH
-from aggregator.fetch.transfer.sessions import create_connector, create_crawl_session, parse_proxy
+from aggregator.fetch.transfer.sessions import choose_connection, create_crawl_session, parse_proxy
 
 T = TypeVar("T")
 log = logging.getLogger(__name__)
@@ -140,8 +140,8 @@ class FileDownload(RawIOBase):
         config = self._config
         allowed = allowed_hosts(config.allowed_private_hosts)
         is_exempt = check_url(url, allowed).slot in allowed
-        proxy = None if is_exempt else parse_proxy(config.proxy)
-        self._session = create_crawl_session(create_connector(public_only=not is_exempt and proxy is None), proxy)
+        connector, proxy = choose_connection(parse_proxy(config.proxy), is_exempt=is_exempt)
+        self._session = create_crawl_session(connector, proxy)
         headers = {"User-Agent": user_agent(config.contact), "Accept-Encoding": "identity"}
         if self.received_bytes:
             headers["Range"] = f"bytes={self.received_bytes}-"

@@ -11,7 +11,7 @@ from aggregator.config import Config
 from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.identity import user_agent
 from aggregator.fetch.retry import retry_after_s
-from aggregator.fetch.transfer.sessions import create_connector, parse_proxy
+from aggregator.fetch.transfer.sessions import choose_connection, parse_proxy
 
 TIMEOUT_S = 60.0
 MAX_BYTES = 64 << 20
@@ -32,10 +32,9 @@ class ApiEndpoint:
     def __init__(self, config: Config, url: str) -> None:
         """Raises ForbiddenAddress if the URL is invalid or private."""
         allowed = allowed_hosts(config.allowed_private_hosts)
-        is_exempt = check_url(url, allowed).slot in allowed
+        self._is_exempt = check_url(url, allowed).slot in allowed
         self._url = url
-        self._proxy = None if is_exempt else parse_proxy(config.proxy)
-        self._public_only = not is_exempt and self._proxy is None
+        self._proxy = parse_proxy(config.proxy)
         self._user_agent = user_agent(config.contact)
 
     def get(self, parameters: Mapping[str, str]) -> ApiResponse:
@@ -46,11 +45,12 @@ class ApiEndpoint:
             raise ConnectionError(str(error) or type(error).__name__) from error
 
     async def _get(self, parameters: Mapping[str, str]) -> ApiResponse:
+        connector, proxy = choose_connection(self._proxy, is_exempt=self._is_exempt)
         async with (
             aiohttp.ClientSession(
-                connector=create_connector(public_only=self._public_only),
+                connector=connector,
                 cookie_jar=aiohttp.DummyCookieJar(),
-                proxy=self._proxy,
+                proxy=proxy,
                 headers={"User-Agent": self._user_agent},
                 timeout=aiohttp.ClientTimeout(total=TIMEOUT_S),
             ) as session,

@@ -27,7 +27,7 @@ from aggregator.fetch.failures import Forbidden, NotHttp, Offline, Stopped, TlsF
 from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.network import network
 from aggregator.fetch.transfer.connection import ANNOUNCED_LENGTH
-from aggregator.fetch.transfer.sessions import create_connector, create_crawl_session, parse_proxy
+from aggregator.fetch.transfer.sessions import choose_connection, create_crawl_session, parse_proxy
 from aggregator.fetch.transfer.truncation import is_complete
 
 EXTRA_BYTES_WAIT_S = 0.5  # how long to wait for bytes beyond the announced length
@@ -105,11 +105,11 @@ class Handler(BaseDownloadHandler):
             await session.close()
 
     def _session(self, *, is_exempt: bool) -> aiohttp.ClientSession:
-        """is_exempt: for ALLOWED_PRIVATE_HOSTS, which are reached directly. A proxy must check addresses itself."""
+        """is_exempt: for ALLOWED_PRIVATE_HOSTS."""
         if is_exempt not in self._sessions:
-            proxy = None if is_exempt else self._proxy
-            public_only = not is_exempt and proxy is None
-            connector = create_connector(public_only=public_only, verify_certificates=self._verify_certificates)
+            connector, proxy = choose_connection(
+                self._proxy, is_exempt=is_exempt, verify_certificates=self._verify_certificates
+            )
             self._sessions[is_exempt] = create_crawl_session(connector, proxy)
         return self._sessions[is_exempt]
 

@@ -28,6 +28,19 @@ def parse_proxy(text: str) -> URL | None:
     return url
 
 
+def choose_connection(
+    proxy: URL | None, *, is_exempt: bool, verify_certificates: bool = True
+) -> tuple[aiohttp.TCPConnector, URL | None]:
+    """Return the connector and the proxy for a request. proxy: the setting PROXY.
+
+    is_exempt: the host is in ALLOWED_PRIVATE_HOSTS, so it is reached directly. Any other host must have a public
+    address. A proxy has to check that itself, because it resolves the name.
+    """
+    if is_exempt:
+        return create_connector(public_only=False, verify_certificates=verify_certificates), None
+    return create_connector(public_only=proxy is None, verify_certificates=verify_certificates), proxy
+
+
 def create_connector(*, public_only: bool, verify_certificates: bool = True) -> aiohttp.TCPConnector:
     """public_only: refuse to connect to private addresses. False only for PROXY and ALLOWED_PRIVATE_HOSTS.
 
