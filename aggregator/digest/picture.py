@@ -20,6 +20,7 @@ def open_picture_cache(config: Config) -> PictureCache:
         longest_delay_s=config.crawl_delay_max_s,
         obeys_robots=config.robotstxt_obey,
         proxy=config.proxy,
+        robots_agent=config.robotstxt_user_agent,
     )
 
 

@@ -24,6 +24,11 @@ def warn_if_anonymous(contact: str) -> None:
         log.warning("CONTACT is not set, so sites cannot reach you and may block you; set it in settings/crawl.py")
 
 
+def robots_name(robots_agent: str | None, agent: str = PRODUCT) -> str:
+    """The name whose rules we obey in robots.txt. robots_agent: ROBOTSTXT_USER_AGENT. agent: the User-Agent we send."""
+    return (robots_agent or agent).partition("/")[0].strip()
+
+
 def user_agent(contact: str) -> str:
     """The User-Agent header, such as "CelebrityAggregator/1.0 (+https://...)".
 

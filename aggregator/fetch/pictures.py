@@ -17,7 +17,7 @@ import aiohttp
 from aggregator.errors import AggregatorError
 from aggregator.fetch import plain_client
 from aggregator.fetch.guarding.targets import check_url
-from aggregator.fetch.identity import PRODUCT
+from aggregator.fetch.identity import robots_name
 from aggregator.fetch.robots import RobotsRules
 from aggregator.fetch.throttle import HostThrottle
 
@@ -66,8 +66,8 @@ class _PictureHost:
 class PictureCache:
     """Returns pictures by URL, from the folder or from the outlet. An empty file marks a failed download.
 
-    The arguments are the settings CONTACT, ALLOWED_PRIVATE_HOSTS, DOWNLOAD_DELAY, CRAWL_DELAY_MAX_S, ROBOTSTXT_OBEY
-    and PROXY.
+    The arguments are the settings CONTACT, ALLOWED_PRIVATE_HOSTS, DOWNLOAD_DELAY, CRAWL_DELAY_MAX_S, ROBOTSTXT_OBEY,
+    PROXY and ROBOTSTXT_USER_AGENT.
     """
 
     def __init__(
@@ -80,12 +80,14 @@ class PictureCache:
         longest_delay_s: float = 30.0,
         obeys_robots: bool = True,
         proxy: str = "",
+        robots_agent: str = "",
     ) -> None:
         self._folder = folder
         self._client = plain_client.PlainClient(contact, allowed_private_hosts, proxy)
         self._delay_s = delay_s
         self._max_crawl_delay_s = longest_delay_s
         self._obeys_robots = obeys_robots
+        self._robots_name = robots_name(robots_agent)
         self._hosts: dict[str, _PictureHost] = {}
         self._download_count = 0
 
@@ -151,7 +153,7 @@ class PictureCache:
     async def _robots_rules(self, host: _PictureHost, url: str) -> RobotsRules:
         if host.rules is None or time.monotonic() - host.rules_fetched_s > ROBOTS_TTL_S:
             response = await self._client.get_robots(url)
-            host.rules = RobotsRules.from_response(response.status, response.body, PRODUCT)
+            host.rules = RobotsRules.from_response(response.status, response.body, self._robots_name)
             host.rules_fetched_s = time.monotonic()
             host.throttle.delay_s = max(self._delay_s, min(host.rules.crawl_delay_s, self._max_crawl_delay_s))
         return host.rules

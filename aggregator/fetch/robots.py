@@ -26,6 +26,7 @@ from aggregator.fetch.failures import (
     Stopped,
     TlsFailed,
 )
+from aggregator.fetch.identity import robots_name
 from aggregator.fetch.reasons import failure_reason
 
 log = logging.getLogger(__name__)
@@ -102,8 +103,7 @@ class Robots:
         self._crawler = crawler
         self._throttles = get_throttles(crawler)
         self._max_delay_s = crawler.settings.getfloat("CRAWL_DELAY_MAX_S")
-        agent = crawler.settings.get("ROBOTSTXT_USER_AGENT") or crawler.settings["USER_AGENT"]
-        self._product = agent.partition("/")[0].strip()
+        self._product = robots_name(crawler.settings["ROBOTSTXT_USER_AGENT"], crawler.settings["USER_AGENT"])
         self._parser_class = load_object(crawler.settings["ROBOTSTXT_PARSER"])
         self._rules: dict[str, asyncio.Task[RobotsRules | str]] = {}
 

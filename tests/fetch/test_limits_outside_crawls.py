@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
+from aggregator.digest.picture import open_picture_cache
 from aggregator.fetch import pictures, plain_client, robots, robots_check, single_request
 from aggregator.fetch.download import DownloadFailed, FileDownload, RetryPolicy
 from aggregator.fetch.pictures import PictureCache
@@ -147,3 +148,16 @@ def test_the_download_of_a_file_is_given_up_if_the_tls_handshake_hangs(silent_ad
     config = make_config(silent_address, download_timeout=SHORT_TIMEOUT_S)
     with pytest.raises(DownloadFailed, match="Connection timeout"):
         FileDownload(f"https://{silent_address}/file", config, RetryPolicy(max_attempts=1))
+
+
+@pytest.mark.parametrize(("agent", "is_allowed"), [("OtherBot", True), ("DeskBot/2.0", False)])
+def test_robots_txt_is_read_under_the_same_name_as_in_a_crawl(
+    site: MockSite, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, agent: str, is_allowed: bool
+) -> None:
+    monkeypatch.setattr("settings.ROBOTSTXT_USER_AGENT", agent, raising=False)
+    site.put("/robots.txt", "User-agent: DeskBot\nDisallow: /")
+    site.responses["/a.png"] = MockResponse(PNG)
+    url = site.url("/a.png")
+    config = make_config(site.address, archive_dir=tmp_path / "archive")
+    assert robots_check.check_robots(config, [url]) == {url: is_allowed}
+    assert bool(asyncio.run(open_picture_cache(config).get(url))) == is_allowed
