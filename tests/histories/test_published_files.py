@@ -240,7 +240,11 @@ def test_a_takedown_reaches_a_subfolder_with_digests_of_its_own_and_a_linked_fil
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", "de"])
+@pytest.mark.parametrize(
+    ("desk_on_backend", "language"),
+    [("embedded", "en"), ("embedded", "de"), pytest.param("elasticsearch", "en", marks=pytest.mark.elasticsearch)],
+    indirect=["desk_on_backend"],
+)
 def test_no_file_keeps_a_removed_story_or_gets_other_news(desk_on_backend, rng, language):
     desk = desk_on_backend
     desk.set_language(language)
