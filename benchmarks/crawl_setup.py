@@ -4,12 +4,13 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from itertools import islice
 from pathlib import Path
 from urllib.parse import quote, urlsplit
 
 from benchmarks import labelled
+from benchmarks.labelled import LabelledPage
 from benchmarks.outlets import OutletServer
 from benchmarks.resources import ResourceUsage, measure_command
 from benchmarks.results import Results
@@ -21,31 +22,38 @@ SITES = 8  # outlets; each gets at most two concurrent requests
 SETS = (("extraction",), ("extraction", "extra"), ("extraction", "wcxb"))  # no page is in two of them
 
 
+def served_path(page: LabelledPage, folder: str) -> str:
+    """Return the page's own path beneath a folder, as a client requests it."""
+    path = quote(urlsplit(page.url).path, safe="/%") or "/"
+    return f"/{folder}{path}".removesuffix(".")  # Scrapy requests "/a/." as "/a/"
+
+
 class CrawlSetup:
     """Writes the pages to files and runs the measured commands on them.
 
     Only the pages of the first set are scored. copies: how often each page is served.
+    news_pages: these are served instead of the labelled pages, and none of them is scored.
     """
 
-    def __init__(self, folder: Path, max_pages: int, copies: int, results: Results) -> None:
+    def __init__(
+        self, folder: Path, max_pages: int, copies: int, results: Results, news_pages: Sequence[LabelledPage] = ()
+    ) -> None:
         self.folder = folder
         self.results = results
         self.ids: dict[str, str] = {}  # path -> id, for the first copy of each scored page
-        self.sites: dict[str, dict[str, str]] = {f"outlet{n}": {} for n in range(SITES)}
-        scored_files = {page.file for page in labelled.read_pages(*SETS[0])}
-        pages = (page for parts in SETS for page in labelled.read_pages(*parts))
+        self.sites: dict[str, dict[str, str]] = {}
+        scored_files = set() if news_pages else {page.file for page in labelled.read_pages(*SETS[0])}
+        pages = news_pages or (page for parts in SETS for page in labelled.read_pages(*parts))
         for number, page in enumerate(islice(pages, max_pages)):
             for copy in range(copies):
                 self._add_page(page, f"outlet{number % SITES}", copy, is_scored=page.file in scored_files and not copy)
         self.page_count = sum(map(len, self.sites.values()))
 
-    def _add_page(self, page: labelled.LabelledPage, site: str, copy: int, *, is_scored: bool) -> None:
-        parts = urlsplit(page.url)
-        path = f"/{page.id}-{copy}{quote(parts.path, safe='/%') or '/'}"  # quoted, as clients request it
-        path = path.removesuffix(".")  # Scrapy requests "/a/." as "/a/"
+    def _add_page(self, page: LabelledPage, site: str, copy: int, *, is_scored: bool) -> None:
+        path = served_path(page, f"{page.id}-{copy}")
         file = self.folder / f"{page.id}-{copy}.html"
         file.write_bytes(page.html.replace(b"<p>", b"<p>Copy %d. " % copy, 1) if copy else page.html)
-        self.sites[site][path] = str(file)
+        self.sites.setdefault(site, {})[path] = str(file)
         if is_scored:
             self.ids[path] = page.id
 

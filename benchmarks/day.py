@@ -27,7 +27,6 @@ from html import escape
 from itertools import groupby, islice
 from pathlib import Path
 from statistics import mean
-from urllib.parse import quote, urlsplit
 
 from aggregator.cli.watches.add import build_watch
 from aggregator.config import Config
@@ -40,7 +39,7 @@ from aggregator.text.urls import canonical
 from aggregator.version import __version__
 from aggregator.watch.store import add_watch
 from benchmarks import day_index, labelled
-from benchmarks.crawl_setup import ROOT, SETS
+from benchmarks.crawl_setup import ROOT, SETS, served_path
 from benchmarks.day_index import SITES
 from benchmarks.day_outlets import DUE_FEED, LATEST_FEED, ChangingOutlet, PublishedPage
 from benchmarks.day_scheduler import PROGRAM, MeasuredScheduler
@@ -232,7 +231,7 @@ def _build_outlets(pages_a_day: int, crawls: int) -> list[ChangingOutlet]:
     pages = (page for parts in SETS for page in labelled.read_pages(*parts))
     published = (datetime.now(UTC) - timedelta(minutes=10)).isoformat(timespec="seconds").encode()
     for number, page in enumerate(islice(pages, (crawls + RECHECKS * SITES) * pages_a_day // (24 * SITES))):
-        path = f"/{page.id}{quote(urlsplit(page.url).path, safe='/%') or '/'}"
+        path = served_path(page, page.id)
         hour, site = divmod(number * 24 * SITES // pages_a_day, SITES)
         if site < crawls:
             outlets[site].pages[path] = PublishedPage(path, ISO_TIME.sub(published, page.html), hour)
