@@ -16,7 +16,7 @@ from benchmarks.results import DATA_DOCS
 QUICK = (
     "attribution", "by_celebrity", "claims", "clusters", "digests", "duplicates", "extraction", "follow_ups",
     "headlines", "known_items", "people", "recent", "rechecks", "search", "searches", "story_urls", "threads",
-    "whole_pages", "whole_texts", "archives", "persons_year", "markets", "turns", "other_languages",
+    "whole_pages", "whole_texts", "archives", "persons_year", "markets", "turns", "suspects", "other_languages",
 )  # fmt: skip
 SLOW = (
     "alerts", "backfill", "commands", "copying", "crawl", "daemon", "day", "editorial", "failover", "faults", "growth",

@@ -1,6 +1,10 @@
 """Crawls of a small site whose plain pages declare nothing."""
 
+from collections import Counter
+
+from aggregator.cli.terminal.progress import site_lines
 from aggregator.model import HEADLINE
+from aggregator.operations.crawl_counts import CrawlCounts
 from tests.support.pages import BODY, PARAGRAPHS, make_article
 
 BRIEF = "Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening."
@@ -20,3 +24,8 @@ def test_a_brief_is_stored_but_replaces_no_full_text(project, site):
     assert stories[site.url(brief)].body == BRIEF
     assert stories[site.url(full)].body == "\n\n".join(PARAGRAPHS)
     assert stories[site.url(full)].edits == ()
+
+
+def test_the_report_of_a_crawl_names_the_floor():
+    for counts in (CrawlCounts(dropped=Counter(no_text=1)), CrawlCounts(headlines=Counter({"no text": 1}))):
+        assert "too short, or show no story; a story needs 15 words" in " ".join(site_lines({"daily": counts}))

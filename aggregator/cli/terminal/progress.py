@@ -13,7 +13,7 @@ from rich.console import Console, Group, RenderableType
 from rich.live import Live
 from rich.table import Table
 
-from aggregator.drops import NoIndex, SearchRefused
+from aggregator.drops import LENGTH_RULE, NoIndex, NoText, SearchRefused
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import SiteState, site_state, site_status
 from aggregator.operations.site_summary import format_reasons, format_state, format_totals, group_sites
@@ -191,6 +191,8 @@ def _site_summary(counts: CrawlCounts) -> Iterator[str]:
     for outcome, reasons in outcomes.items():
         if reasons:
             yield f"{outcome} {format_reasons(reasons)}"
+    if counts.dropped[NoText.reason] + counts.headlines["no text"] > counts.scripted:
+        yield f"the pages counted as having no text are too short, or show no story; {LENGTH_RULE}"
     if noindex := counts.dropped[NoIndex.reason]:
         yield f"{noindex} of the dropped pages are marked noindex; set OBEY_NOINDEX=False to keep them"
     if SearchRefused.reason in counts.dropped | counts.failed | counts.discovery_failed:
