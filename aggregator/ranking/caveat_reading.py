@@ -1,4 +1,4 @@
-"""Reads the stories that `find_caveats` needs, for views that don't have whole events."""
+"""Reads the stories that `find_caveats` needs and that a view doesn't have."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import partial
 from math import inf
 
+from aggregator.attribution.outlet_names import with_site_name
 from aggregator.index.base import Index, Search
 from aggregator.index.prefetch import prefetching
 from aggregator.model import Story
@@ -50,6 +51,25 @@ def read_caveats_by_id(
     stories = index.get(ids)
     caveats = read_caveats(index, list(filter(None, stories)), hidden, is_past=is_past)
     return {id: caveats[story.id] if story else NO_CAVEATS for id, story in zip(ids, stories, strict=True)}
+
+
+def read_headline_caveats(
+    index: Index,
+    shown: Story,
+    stories: Iterable[Story],
+    hidden: Collection[str] = (),
+    *,
+    main_id: str | None = None,
+    site_names: Mapping[str, str] | None = None,
+) -> Caveats:
+    """Return the caveats of one headline, given the stories of its event. A death may have turned in another event.
+
+    site_names: by site, the outlets' names for the stories that this reads. The rest is as in `find_caveats`.
+    """
+    turns = read_death_turns(index, [shown]).get(shown.id, [])
+    if site_names:
+        turns = [with_site_name(story, site_names.get(story.site)) for story in turns]
+    return find_caveats(shown, [*stories, *turns], hidden, main_id=main_id)
 
 
 def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[str, Caveats]:

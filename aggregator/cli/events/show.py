@@ -22,8 +22,8 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Story, to_dict
 from aggregator.query.nodes import Exact
-from aggregator.ranking.caveats import Caveats, find_caveats
-from aggregator.ranking.death_turns import read_death_turns
+from aggregator.ranking.caveat_reading import read_headline_caveats
+from aggregator.ranking.caveats import Caveats
 from aggregator.ranking.describe import choose_headline
 from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.text import jsonlines
@@ -58,13 +58,12 @@ def show_event(
         site_names = load_site_names(index)
         stories = list(add_publishers(members[:MAX_STORIES], site_names))
         lead = choose_headline(stories)
-        turns = read_death_turns(index, [lead]).get(lead.id, ())
+        caveats = read_headline_caveats(index, lead, stories, main_id=lead.id, site_names=site_names)
     if len(members) > MAX_STORIES:
         print_message(f"the event has more than {MAX_STORIES} stories; showing the oldest {MAX_STORIES}")
     clock = Clock.of(config.timezone)
     coverage = analyse_coverage(cluster_id, stories, load_outlets(), clock.zone)
     if output_format == "table":
-        caveats = find_caveats(lead, [*stories, *add_publishers(turns, site_names)], main_id=lead.id)
         _print_coverage(coverage, stories, lead, caveats, clock)
     elif output_format == "mermaid":
         print_lines(mermaid(coverage))
