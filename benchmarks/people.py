@@ -102,7 +102,7 @@ def main() -> None:
     gazetteer = load()
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        sets = None if missing_data else LabelledSets((*GOSSIP_SETS, *GENERAL_SETS), folder, gazetteer)
+        sets = None if missing_data else LabelledSets((*GOSSIP_SETS, *GENERAL_SETS), gazetteer)
         runs = run_taggers([*read_test_passages(), *(sets.rows if sets else ())], folder, options.peers)
         scores = {name: score_tagger(run.answers, sets) for name, run in runs.items()}
         score_languages(results, Tagger(gazetteer), folder)

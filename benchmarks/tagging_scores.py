@@ -1,24 +1,25 @@
-"""Scores people tagging on the labelled headlines and stories, with the scorer that comes with them."""
+"""Scores people tagging on the labelled headlines and stories, with `benchmarks.scorers.people`."""
 
 import json
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from pathlib import Path
+from functools import partial
 from typing import Any, NamedTuple
 
 from aggregator.people import Gazetteer
 from benchmarks import labelled
+from benchmarks.scorers.people import (
+    ReferenceList,
+    ReferencePerson,
+    TaggerAnswer,
+    TextLabels,
+    compare_texts,
+    compute_figures,
+)
+from benchmarks.scorers.rows import read_rows
 
 GOSSIP_SETS = ("headlines", "stories")
 GENERAL_SETS = ("el_news-fair", "el_oke-2015-train", "el_oke-2016-train", "el_rss-500", "el_derczynski")
-KINDS: Mapping[str, tuple[str, ...]] = {
-    "closed": ("--closed",),
-    "open": (),
-    "about": ("--role", "about"),
-    "known": ("--closed",),
-}
-"""The scorer's options. closed: people in its reference list. open: everyone. about: subjects. known: our gazetteer."""
 
 
 class Scores(NamedTuple):
@@ -35,58 +36,51 @@ class Scores(NamedTuple):
 class LabelledSets:
     """Combines several sets into one tagger input, and scores the tagger's output.
 
-    folder: where answers are written. gazetteer: required for the "known" scores.
+    gazetteer: required for the "known" scores.
     """
 
-    def __init__(self, sets: Sequence[str], folder: Path, gazetteer: Gazetteer | None = None) -> None:
+    def __init__(self, sets: Sequence[str], gazetteer: Gazetteer | None = None) -> None:
         self.sets = sets
-        self._reference_list = _write_reference_list(gazetteer, folder / "known.jsonl") if gazetteer else None
-        self._root = labelled.locate("people")
-        self._folder = folder
-        self.rows = tuple(row for name in sets for row in self._read_set(name))
+        root = labelled.locate("people")
+        self._texts = {name: read_rows(root / f"{name}.jsonl", TextLabels) for name in sets}
+        self._reference_file = root / "reference_names.jsonl"
+        self._gazetteer = gazetteer
+        self.rows = tuple(row for name in sets for row in self._list_inputs(name))
         self.lines = "".join(json.dumps(row) + "\n" for row in self.rows)
 
-    def _read_set(self, name: str) -> Iterable[dict[str, Any]]:
-        for line in (self._root / f"{name}.jsonl").read_text().splitlines():
-            row = json.loads(line)
-            yield {"id": f"{name}:{row['id']}", "title": row["title"], "text": row["text"]}
+    def _list_inputs(self, name: str) -> Iterable[dict[str, Any]]:
+        for text in self._texts[name]:
+            yield {"id": f"{name}:{text.id}", "title": text.title, "text": text.text}
 
     def score_answers(self, answers: str) -> dict[tuple[str, str], Scores]:
-        """Score a tagger's answers to `lines` (JSON Lines {id, celebrities}), by set and kind of scoring."""
-        by_set: dict[str, list[dict[str, Any]]] = defaultdict(list)
+        """Score a tagger's answers to `lines` (JSON Lines {id, celebrities}), by set and kind of scoring.
+
+        "closed" counts the people in the reference list, "open" everyone, "about" the subjects, and "known" the people
+        in our gazetteer.
+        """
+        by_set: dict[str, list[TaggerAnswer]] = defaultdict(list)
         for answer in map(json.loads, answers.splitlines()):
             name, _, answer["id"] = answer["id"].partition(":")
-            by_set[name].append(answer)
-        return {
-            (name, kind): self._score(name, kind, by_set[name])
-            for name in self.sets
-            for kind in KINDS
-            if (kind != "about" or name in GOSSIP_SETS)
-            and (kind != "known" or self._reference_list)  # general sets have no roles
-        }
-
-    def _score(self, name: str, kind: str, answers: Iterable[dict[str, Any]]) -> Scores:
-        reference = (
-            self._reference_list if kind == "known" and self._reference_list else self._root / "reference_names.jsonl"
-        )
-        script, truth = self._root / "evaluate.py", self._root / f"{name}.jsonl"
-        known_qids = set(re.findall(r'"(Q\d+)"', truth.read_text() + reference.read_text()))
-        file = labelled.write_jsonl(self._folder / f"{name}.jsonl", (_keep_qids(row, known_qids) for row in answers))
-        result = json.loads(labelled.run_scorer(script, truth, file, "--gazetteer", reference, *KINDS[kind]))
-        return Scores(result["P"], result["R"], result["F1"])
+            by_set[name].append(TaggerAnswer.model_validate(answer))
+        reference = ReferenceList(read_rows(self._reference_file, ReferencePerson))
+        our_people = _build_reference_list(self._gazetteer) if self._gazetteer else None
+        scores = {}
+        for name, texts in self._texts.items():
+            compare = partial(compare_texts, texts, by_set[name])
+            kinds = {"closed": compare(reference, is_closed=True), "open": compare(reference)}
+            if name in GOSSIP_SETS:  # general sets have no roles
+                kinds["about"] = compare(reference, role="about")
+            if our_people:
+                kinds["known"] = compare(our_people, is_closed=True)
+            for kind, comparisons in kinds.items():
+                figures = compute_figures(comparisons)
+                scores[name, kind] = Scores(figures["P"], figures["R"], figures["F1"])
+        return scores
 
 
-def _keep_qids(answer: dict[str, Any], known_qids: set[str]) -> dict[str, Any]:
-    """Remove the Wikidata ids that the scorer lacks. It would count a correct name with such an id as wrong."""
-    people = [person if person.get("qid") in known_qids else person | {"qid": None} for person in answer["celebrities"]]
-    return answer | {"celebrities": people}
-
-
-def _write_reference_list(gazetteer: Gazetteer, path: Path) -> Path:
-    """Write our people in the format of the scorer's reference list."""
+def _build_reference_list(gazetteer: Gazetteer) -> ReferenceList:
     people = (entry.person for entry in gazetteer.entries.values())
-    rows = ({"id": person.id, "name": person.name, "aliases": person.aliases, "qid": person.qid} for person in people)
-    return labelled.write_jsonl(path, rows)
+    return ReferenceList([ReferencePerson.model_validate(person, from_attributes=True) for person in people])
 
 
 def scores_to_figures(scores: Mapping[tuple[str, str], Scores]) -> dict[str, float]:
