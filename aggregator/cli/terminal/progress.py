@@ -191,12 +191,7 @@ def _site_summary(counts: CrawlCounts) -> Iterator[str]:
     for outcome, reasons in outcomes.items():
         if reasons:
             yield f"{outcome} {format_reasons(reasons)}"
-    if counts.dropped[NoText.reason] + counts.headlines["no text"] > counts.scripted:
-        yield f"the pages counted as having no text are too short, or show no story; {LENGTH_RULE}"
-    if noindex := counts.dropped[NoIndex.reason]:
-        yield f"{noindex} of the dropped pages are marked noindex; set OBEY_NOINDEX=False to keep them"
-    if SearchRefused.reason in counts.dropped | counts.failed | counts.discovery_failed:
-        yield "its robots.txt forbids search indexes (Content-Signal: search=no), so those pages are not indexed"
+    yield from _explain_drops(counts)
     if counts.discovery_failed:
         succeeded = f"; {counts.sources} succeeded" if counts.sources else ""
         yield f"sources that could not be read: {format_reasons(counts.discovery_failed)}{succeeded}"
@@ -207,6 +202,15 @@ def _site_summary(counts: CrawlCounts) -> Iterator[str]:
     for attribute, message in messages.items():
         if count := getattr(counts, attribute):
             yield f"{count} {message}"
+
+
+def _explain_drops(counts: CrawlCounts) -> Iterator[str]:
+    if counts.dropped[NoText.reason] + counts.headlines["no text"] > counts.scripted:
+        yield f"the pages counted as having no text are too short, or show no story; {LENGTH_RULE}"
+    if noindex := counts.dropped[NoIndex.reason]:
+        yield f"{noindex} of the dropped pages are marked noindex; set OBEY_NOINDEX=False to keep them"
+    if SearchRefused.reason in counts.dropped | counts.failed | counts.discovery_failed:
+        yield "its robots.txt forbids search indexes (Content-Signal: search=no), so those pages are not indexed"
 
 
 def _own_code_summary(counts: CrawlCounts) -> Iterator[str]:
