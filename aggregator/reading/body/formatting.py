@@ -5,7 +5,6 @@ from collections import Counter
 from collections.abc import Container, Iterable, Sequence
 from itertools import pairwise, takewhile
 
-from aggregator.reading.body.lumps import remove_lump
 from aggregator.reading.body.other_stories import MAX_BOX_WORDS, TEASER_LINK_DENSITY, is_linked_heading, node_signature
 from aggregator.reading.body.pruning import MAX_LABEL_WORDS, STRUCTURE_TAGS
 from aggregator.reading.markup.blocks import Block, DomNode, count_words, ends_sentence
@@ -25,7 +24,7 @@ Signature = tuple[str, str | None]
 
 def format_lines(blocks: Sequence[Block]) -> list[str]:
     """One line for each paragraph, heading, list item ("- …") and table row ("| … | … |")."""
-    blocks = _remove_pull_quotes(remove_lump(blocks))
+    blocks = _remove_pull_quotes(blocks)
     is_list_story = sum(map(is_linked_heading, blocks)) >= MIN_LIST_ITEMS
     heading_signatures = _find_styled_headings(blocks)
     lines: list[str] = []
