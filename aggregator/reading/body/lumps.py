@@ -6,7 +6,7 @@ from aggregator.reading.body.pruning import MAX_LABEL_WORDS
 from aggregator.reading.markup.blocks import Block, count_words, ends_sentence
 
 MIN_REPEATED_PARAGRAPHS = 2
-MIN_REPEATED_SHARE = 0.6  # of a lump's characters; pull quotes repeat less of their paragraph
+MIN_REPEATED_SHARE = 0.6  # of the characters of the lump, and of the rest of the story; pull quotes repeat less
 
 
 def remove_lump(blocks: Sequence[Block]) -> Sequence[Block]:
@@ -17,7 +17,9 @@ def remove_lump(blocks: Sequence[Block]) -> Sequence[Block]:
     others = [block for block in blocks if block is not lump]
     repeated = {block.text for block in others if block.words > MAX_LABEL_WORDS and block.text in lump.text}
     repeated.discard(lump.text)
-    if len(repeated) < MIN_REPEATED_PARAGRAPHS or sum(map(len, repeated)) < MIN_REPEATED_SHARE * len(lump.text):
+    paragraphs = {block.text for block in others if block.text in repeated and not _may_be_extract(block, lump)}
+    story_chars = max(len(lump.text), sum(len(block.text) for block in others if ends_sentence(block.text)))
+    if len(paragraphs) < MIN_REPEATED_PARAGRAPHS or sum(map(len, repeated)) < MIN_REPEATED_SHARE * story_chars:
         return blocks
 
     remaining: list[Block] = []
@@ -33,7 +35,11 @@ def remove_lump(blocks: Sequence[Block]) -> Sequence[Block]:
 
 
 def _as_paragraph(text: str, lump: Block) -> list[Block]:
-    """Return a block for a part of the lump, or none if that part is only a label."""
-    words = count_words(text)
-    is_prose = words > MAX_LABEL_WORDS or (words > 1 and ends_sentence(text))
-    return [Block(text, words, 0.0, lump.node)] if is_prose else []
+    """Return a block for a part of the lump, unless that part is empty."""
+    return [Block(text, count_words(text), 0.0, lump.node)] if text else []
+
+
+def _may_be_extract(block: Block, lump: Block) -> bool:
+    """Whether the markup suggests that a block repeats a part of a real paragraph, as a pull quote or a key point."""
+    own_nodes = set(block.node.path()) - set(lump.node.path())
+    return any(node.tag in ("blockquote", "li") for node in own_nodes)

@@ -18,7 +18,7 @@ ATTRIBUTES = {"className": "class", "id": "id", "href": "href", "role": "role"} 
 MAX_DEPTH = 200
 # Next.js has a component for scripts, but the data doesn't give a component's name. So its content must show it.
 CODE = re.compile(r'\{\s*"|[)=(>]\s*\{|\w\([^()]*\);|\b(?:window|document)\.[a-z_]\w*\s*[=(.]')
-STORY_MARKUP = re.compile(r"^\s*<|</p>")
+CODE_ENDS = (";", "}", ")", "]")
 
 
 def render_pushed_data(scripts: Iterable[str]) -> str:
@@ -81,8 +81,10 @@ def _render_element(tag: str, props: dict[str, Any], rows: dict[str, Any], depth
 
 
 def _is_script(content: str) -> bool:
-    """Whether the rendered content of a component is code, and has no markup of a story."""
-    return not STORY_MARKUP.search(content) and bool(CODE.search(unescape(content)))
+    """Whether the rendered content of a component is code from its start to its end. A story may embed some."""
+    text = unescape(content).strip()
+    before_markup, _, _ = text.partition("<")
+    return text.endswith(CODE_ENDS) and bool(CODE.search(before_markup))
 
 
 def _inner_html(props: dict[str, Any], rows: dict[str, Any]) -> str:

@@ -47,7 +47,15 @@ def test_the_code_of_a_script_component_is_not_text(code, is_inner_html):
     assert render_pushed_data(make_push_calls(f"5:{json.dumps(row)}\n")) == f"<h1>{TITLE}</h1>"
 
 
-@pytest.mark.parametrize("text", [PARAGRAPHS[0], "She sang (twice); he left by the window. Nobody said {sic} why."])
+@pytest.mark.parametrize(
+    "text", [PARAGRAPHS[0], "She sang for her friend(s); he left by the window. Nobody said {sic} why."]
+)
 def test_a_component_with_an_id_keeps_its_prose(text):
     row = ["$", "$L9", None, {"id": "lead", "children": text}]
     assert render_pushed_data(make_push_calls(f"5:{json.dumps(row)}\n")) == text
+
+
+def test_a_story_that_embeds_a_script_is_no_script():
+    markup = f"{PARAGRAPHS[0]}<br><script>window.ads.push({{}});</script>{PARAGRAPHS[1]} (Glitter Post)"
+    row = ["$", "$L9", None, {"dangerouslySetInnerHTML": {"__html": markup}}]
+    assert render_pushed_data(make_push_calls(f"5:{json.dumps(row)}\n")) == markup

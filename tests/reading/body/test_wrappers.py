@@ -61,3 +61,17 @@ def test_a_paragraph_that_only_trafilatura_finds_is_kept():
     lead = "The singer has left the city for good, and her new neighbours are mostly seals, gulls and fishermen."
     story = extract_story(make_article(f"<p>{lead}</p><div class='rich-text'>{BODY}</div>"))
     assert story.body == "\n\n".join((lead, *PARAGRAPHS))
+
+
+@pytest.mark.parametrize("card", ["{}", "<div>{}</div>"])
+def test_the_only_excerpt_among_teasers_does_not_replace_a_short_story(card):
+    teaser = card.format(f"<h3><a href='/paint'>Teo Brandt paints</a></h3><p>{PARAGRAPHS[3]} He owns a brush too.</p>")
+    brief = "Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening."
+    content = f"<article><h1>{TITLE}</h1><p>{brief}</p><div class='related'>{teaser}{RAIL}</div></article>"
+    assert read_paragraphs(content, ()) == (brief,)
+
+
+def test_a_paragraph_with_two_pull_quotes_is_no_lump():
+    paragraph = f"Her former agent falsely claimed: {PARAGRAPHS[0]} {PARAGRAPHS[2]}"
+    quotes = f"<blockquote><p>{PARAGRAPHS[0]}</p></blockquote><blockquote>{PARAGRAPHS[2]}</blockquote>"
+    assert extract_story(make_article(f"<p>{paragraph}</p>{quotes}")).body == paragraph

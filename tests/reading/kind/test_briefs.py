@@ -39,6 +39,7 @@ def test_a_brief_is_a_story(text):
         ("The servers are being moved to another town tonight, and all should be well again by noon.", "", "unrelated"),
         (f"{BRIEF} She also…", "", "fewer than 40 words of text, and its text ends in an ellipsis"),
         (f"{BRIEF} She also [...] Read on", "", "ellipsis"),
+        (f"{BRIEF} She also … Continue reading {TITLE}", "", "ellipsis"),
         (BRIEF, NOT_FREE, "not free"),
         (BRIEF, "<script src='/app.js'></script>", "JavaScript"),
     ],
@@ -51,10 +52,11 @@ def test_a_notice_or_teaser_is_dropped_with_its_reason(text, extra, message):
 def test_the_caption_of_a_video_is_no_brief():
     with pytest.raises(Video):
         read(extra="<video></video>")
+    assert read(extra="<aside><video></video></aside>").body == BRIEF
 
 
 @pytest.mark.parametrize("title", ["About the Lantern", "The Lantern"])
-def test_an_unsigned_page_about_the_site_is_no_brief(title):
+def test_an_undated_page_about_the_site_is_no_brief(title):
     text = "The Lantern is a small paper about the singers of the coast, and it appears on every weekday."
     with pytest.raises(Drop):
         read(text, title=title, url="https://lantern.example/news/who-is-behind-this.html")
