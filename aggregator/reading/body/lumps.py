@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 
 from aggregator.reading.body.pruning import MAX_LABEL_WORDS
-from aggregator.reading.markup.blocks import Block, count_words, ends_sentence
+from aggregator.reading.markup.blocks import Block, count_words
 
 MIN_REPEATED_PARAGRAPHS = 2
-MIN_REPEATED_SHARE = 0.6  # of the characters of the lump, and of the rest of the story; pull quotes repeat less
+MIN_REPEATED_SHARE = 0.6  # of a lump's characters; pull quotes repeat less of their paragraph
 
 
 def remove_lump(blocks: Sequence[Block]) -> Sequence[Block]:
@@ -18,8 +18,7 @@ def remove_lump(blocks: Sequence[Block]) -> Sequence[Block]:
     repeated = {block.text for block in others if block.words > MAX_LABEL_WORDS and block.text in lump.text}
     repeated.discard(lump.text)
     paragraphs = {block.text for block in others if block.text in repeated and not _may_be_extract(block, lump)}
-    story_chars = max(len(lump.text), sum(len(block.text) for block in others if ends_sentence(block.text)))
-    if len(paragraphs) < MIN_REPEATED_PARAGRAPHS or sum(map(len, repeated)) < MIN_REPEATED_SHARE * story_chars:
+    if len(paragraphs) < MIN_REPEATED_PARAGRAPHS or sum(map(len, repeated)) < MIN_REPEATED_SHARE * len(lump.text):
         return blocks
 
     remaining: list[Block] = []
