@@ -1,6 +1,7 @@
 """Keeps the module paths and names of earlier releases working, with a DeprecationWarning.
 
 `aliases.txt` lists them and describes its format. A subclass may override a renamed member under either name.
+`moved_overrides.py` guesses whether it meant to. That is imported only when needed, as every command loads this file.
 """
 
 import inspect
@@ -9,7 +10,7 @@ import warnings
 from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Generator, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property, wraps
+from functools import wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import find_spec
@@ -202,70 +203,24 @@ def _caller_level() -> int:
 
 def _find_overriders(subclass: type, name: str, alias: NameAlias) -> list[type]:
     """The user's classes in the MRO that override a member under its old name."""
-    original = _find_original(subclass, alias)
-    return [
+    candidates = [
         one
         for one in subclass.__mro__
         if name in vars(one)
         and not one.__module__.startswith("aggregator.")
-        and _can_replace(vars(one)[name], original)
+        and not isinstance(vars(one)[name], _OldMember)
     ]
+    if not candidates:
+        return []
+    from aggregator.moved_overrides import can_replace
+
+    original = _find_original(subclass, alias)
+    return [one for one in candidates if can_replace(vars(one)[name], original)]
 
 
 def _find_original(subclass: type, alias: NameAlias) -> object:
     """Our own definition of a renamed member. None for an attribute that only instances have."""
     return next((vars(one)[alias.new] for one in reversed(subclass.__mro__) if alias.new in vars(one)), None)
-
-
-def _can_replace(override: object, original: object) -> bool:
-    """Whether a member is an override. A tuple `names`, where that was a method, only shares the old name."""
-    if isinstance(override, _OldMember):
-        return False
-    if isinstance(original, classmethod | staticmethod):
-        return callable(override) or isinstance(override, classmethod)
-    if not inspect.isfunction(original):
-        is_computed = isinstance(override, property | cached_property)  # `_OldOverride` checks what it gives
-        return is_computed or (not inspect.isfunction(override) and _fits_property(override, original))
-    if not inspect.isfunction(override):
-        return _is_method_like(override) or isinstance(override, classmethod)
-    return _accepts(override, _list_required(original))
-
-
-def _can_assign(value: object, original: object) -> bool:
-    """Whether a value that is assigned to an instance under an old name can be meant for our member."""
-    if inspect.isfunction(original):
-        return _is_method_like(value) and _accepts(value, _list_required(original)[1:])  # it doesn't get `self`
-    if isinstance(original, property) and original.fset is None:
-        return False
-    return _fits_property(value, original)
-
-
-def _is_method_like(value: object) -> bool:
-    return callable(value) and not inspect.isclass(value)
-
-
-def _list_required(method: Any) -> list[inspect.Parameter]:
-    parameters = inspect.signature(method).parameters.values()
-    return [one for one in parameters if one.default is one.empty and one.kind <= one.POSITIONAL_OR_KEYWORD]
-
-
-def _accepts(function: Any, arguments: Sequence[object]) -> bool:
-    try:
-        inspect.signature(function).bind_partial(*arguments)
-    except (TypeError, ValueError):  # some built-in functions have no signature
-        return False
-    return True
-
-
-def _fits_property(value: object, original: object) -> bool:
-    """Whether a value is of the kind that a property returns. Any value fits a member that is not a property."""
-    getter = getattr(original, "fget", None) or getattr(original, "func", None)
-    if getter is None:
-        return True
-    if getter.__name__.endswith("_url"):
-        return isinstance(value, str) and "://" in value
-    expected = getter.__annotations__.get("return")
-    return type(expected) is not type or isinstance(value, expected)
 
 
 class _OldOverride:
@@ -278,9 +233,11 @@ class _OldOverride:
         self._reverse = NameAlias(alias.new, name, {new: old for old, new in alias.parameters.items()})
 
     def __get__(self, instance: object, owner: type) -> Any:
+        from aggregator.moved_overrides import fits_property
+
         override = getattr(owner if instance is None else instance, self._name)
         original = _find_original(owner, self._alias)
-        if instance is not None and not _fits_property(override, original):
+        if instance is not None and not fits_property(override, original):
             return getattr(super(self._subclass, instance), self._alias.new)
         return _accept_old_keywords(override, self._reverse) if self._reverse.parameters else override
 
@@ -307,9 +264,11 @@ class _OldMember:
         return _with_old_parameters(getattr(target, self._alias.new), self._alias)
 
     def __set__(self, instance: object, value: object) -> None:
+        from aggregator.moved_overrides import can_assign
+
         own_values = getattr(instance, "__dict__", None)
         if own_values is not None:
-            is_own = self._name in own_values or not _can_assign(value, _find_original(type(instance), self._alias))
+            is_own = self._name in own_values or not can_assign(value, _find_original(type(instance), self._alias))
             if is_own:
                 own_values[self._name] = value
                 return
