@@ -13,7 +13,7 @@ PHRASES, TIMES, FILTERS, ALL = "phrases", "times", "filters", "all"  # the condi
 _FILTERS = ("site", "author", *PLAIN_FIELDS)
 _NOTES = {
     PHRASES: "These have the words of the phrase, but not side by side.",
-    TIMES: "These are from another time.",
+    TIMES: "These are from another time, or have no date.",
     FILTERS: "These are from other outlets or of another kind.",
     ALL: "These have some of what was asked for.",
 }

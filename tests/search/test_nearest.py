@@ -14,7 +14,7 @@ from tests.support.stories import day, make_story
     [
         ('"Ober house"', ["both"], "not side by side"),
         ("Ober site:nowhere", ["split", "film", "seen", "both"], "from other outlets"),
-        ("marathon since yesterday", ["milo"], "from another time"),
+        ("marathon since yesterday", ["milo"], "from another time, or have no date"),
         ('"marathon lamps"', ["milo"], "some of what"),
     ],
 )

@@ -69,7 +69,7 @@ class Selection:
         """Messages that repeat the search and list the sites, authors or languages that do have stories."""
         description = ", ".join(part for part in (query.strip(), self.describe()) if part)
         yield f"searched for: {description or 'every story'}"
-        fields = tuple(name for name in _LISTED_FIELDS if self.filters.values[name])
+        fields = tuple(name for name in _LISTED_FIELDS if self.filters.values[name] or f"{name}:" in query)
         if not fields:
             return
         for facet in index.search(Search(limit=1, deduplicated=False, facets=fields)).facets:

@@ -86,7 +86,7 @@ class SearchPrinter:
             )
         elif has_advice:
             return
-        elif similar := self.names.similar_names(query):
+        elif "site:" not in query and (similar := self.names.similar_names(query)):
             yield f"celebrities with a similar name: {', '.join(similar)}; search with --celebrity NAME"
         else:
             yield "try fewer words, a prefix such as divor*, or a fuzzy word such as kardashain~"

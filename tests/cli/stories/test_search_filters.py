@@ -107,3 +107,9 @@ def test_a_known_celebrity_without_stories_gets_no_suggestion(run: CliRunner, po
 
 def test_a_misspelt_celebrity_in_the_query_gets_a_suggestion(run: CliRunner, populated_dir: Path) -> None:
     assert "Odalys Merrowick" in run("search", "Odalys Merowick").stderr
+
+
+def test_a_mistyped_site_in_the_query_gets_sites_and_no_people(run: CliRunner, populated_dir: Path) -> None:
+    stderr = run("search", "site:rs").stderr
+    assert "sites with stories: quaystreet, harbourpost" in stderr
+    assert "similar name" not in stderr
