@@ -12,7 +12,7 @@ from aggregator.query.nodes import Everything
 from aggregator.schedule import queue
 from aggregator.schedule.timing import heat
 from aggregator.schedule.timing.history import JobHistory
-from aggregator.schedule.timing.plan import RELOAD_S, Plan, cache_plan
+from aggregator.schedule.timing.plan import MIN_RETAG_PAUSE, RELOAD_S, Plan, cache_plan
 from aggregator.schedule.timing.rhythm import Rhythm
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import KIND as LEASE_KIND
@@ -237,3 +237,45 @@ def test_cron_expressions_are_read_in_the_time_zone_of_the_project(config, index
         record_run(index, job, clock)
     delays = {job.name: job.due - NOON for job in plan.jobs(index, clock())}
     assert delays == {"crawl a": timedelta(hours=8), "digest": timedelta(hours=9)}
+
+
+def test_a_site_that_refuses_us_is_crawled_less_often(config, index, clock):
+    record_run(index, "crawl open", clock)
+    for _ in range(3):
+        record_run(index, "crawl refusing", clock, failed=True)
+    due = {job.name: job.due for job in Plan(config, {"open": "", "refusing": ""}).jobs(index, clock())}
+    assert due["crawl refusing"] > due["crawl open"]
+
+
+@pytest.mark.parametrize("unused", [{"health": ""}, {"heat": "10m"}])
+def test_a_job_that_is_switched_off_does_not_stop_those_after_it(config, index, clock, unused):
+    config = config.model_copy(update={"jobs": {**unused, "digest": "0 6 * * *"}, "hot_faster": False})
+    assert list_due_jobs(Plan(config, {}), index, clock) == ["digest"]
+
+
+@pytest.mark.parametrize("quiet_hours", ["", "14-16"])
+def test_the_crawl_that_is_longest_overdue_goes_first(config, index, clock, quiet_hours):
+    plan = Plan(config.model_copy(update={"quiet_hours": quiet_hours}), {"a": "60m", "b": "30m"})
+    for site in plan.sites:
+        record_run(index, f"crawl {site}", clock)
+    assert [job.name for job in plan.due(index, NOON + timedelta(hours=5))] == ["crawl b", "crawl a"]
+
+
+def test_a_job_that_never_ran_has_no_failures(config, index, clock):
+    assert [lag.failures for lag in Plan(config, {"a": ""}).lags(index, clock())] == [0]
+
+
+def test_retagging_pauses_after_a_run_and_twice_as_long_after_a_failure(config, index, clock, monkeypatch):
+    monkeypatch.setattr("aggregator.schedule.timing.plan.next_retag_time", lambda *_: NOON)
+    plan = Plan(config, {})
+    assert list_due_jobs(plan, index, clock) == ["retag"]
+    record_run(index, "retag", clock)
+    assert [job.due for job in plan.jobs(index, NOON)] == [NOON + MIN_RETAG_PAUSE]
+    record_run(index, "retag", clock, failed=True)
+    assert [job.due for job in plan.jobs(index, NOON)] == [NOON + 2 * MIN_RETAG_PAUSE]
+
+
+def test_retagging_that_was_interrupted_is_due_again(config, index, clock, monkeypatch):
+    monkeypatch.setattr("aggregator.schedule.timing.plan.next_retag_time", lambda *_: NOON)
+    JobHistory(index).record_start("retag", NOON, "somebody", 1)
+    assert list_due_jobs(Plan(config, {}), index, clock) == ["retag"]
