@@ -1,8 +1,15 @@
 """The duplicate finder: its cache, its candidates and its choice of the original."""
 
+from dataclasses import replace
+
+import pytest
+
+from aggregator.clusters.duplicates import ShingledText, duplicate_probability
 from aggregator.dedupe import duplicates
 from aggregator.dedupe.duplicates import DuplicateFinder
+from aggregator.model import Notice
 from tests.support.backends import put_and_group
+from tests.support.follow_ups import BACKGROUND, HOSPITAL, make_report
 from tests.support.stories import make_clusterable_story, make_story, unique_body
 
 
@@ -33,3 +40,22 @@ def test_a_copy_is_found_among_many_reports_of_its_event(index):
     put_and_group(index, reports)
     (copy,) = put_and_group(index, [make_clusterable_story("copy", title, reports[0].body, at=2)])
     assert copy.duplicate_of == "r0"
+
+
+@pytest.mark.parametrize("is_history", [False, True])
+def test_a_true_copy_is_not_freed_by_an_upgrade(is_history):
+    original, copy = (replace(make_report(HOSPITAL, site=site), is_history=is_history) for site in ("quay", "port"))
+    assert not duplicates.is_false_duplicate(copy, original)
+
+
+def test_a_story_that_was_already_retracted_at_its_first_fetch_keeps_its_copy(index):
+    original = replace(make_report(HOSPITAL), notices=(Notice("retraction", "We have retracted this story."),))
+    _, copy = put_and_group(index, [original, make_report(HOSPITAL, 1, "port")])
+    assert copy.duplicate_of == original.id
+
+
+def test_a_copy_in_lower_case_is_as_likely_as_any_other():
+    text = ShingledText(BACKGROUND)
+    probability = duplicate_probability(text, text, 1.0)
+    assert 0.99 < probability <= 1
+    assert duplicate_probability(text, ShingledText(BACKGROUND.lower()), 1.0) == probability

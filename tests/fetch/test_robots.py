@@ -158,3 +158,13 @@ def test_only_the_start_of_a_huge_robots_txt_is_downloaded(fetcher: Fetcher, ser
 def test_a_rule_beyond_the_size_limit_is_ignored() -> None:
     body = b"User-agent: *\n" + b"#" * MAX_BYTES + b"\nDisallow: /story\n"
     assert RobotsRules(body, "Ours").allow("https://news.example/story")
+
+
+def test_the_rules_at_the_start_of_an_oversized_file_are_obeyed() -> None:
+    rules = parse_rules("User-agent: *\nDisallow: /closed\n" + "#" * MAX_BYTES)
+    assert not rules.allow("http://news.example/closed")
+
+
+def test_the_last_line_is_ignored_if_the_download_was_cut_off_at_the_limit() -> None:
+    text = "\nUser-agent: *\nDisallow: /".rjust(MAX_BYTES, "#")
+    assert parse_rules(text).allow("http://news.example/story")

@@ -4,7 +4,7 @@ import asyncio
 from unittest.mock import AsyncMock, Mock
 
 import pytest
-from scrapy.exceptions import IgnoreRequest
+from scrapy.exceptions import DownloadTimeoutError, IgnoreRequest
 from scrapy.http import Request, Response
 from scrapy.settings import Settings
 
@@ -63,7 +63,11 @@ def test_the_text_of_an_error_page_is_not_obeyed(status):
 
 @pytest.mark.parametrize(
     ("error", "refusal"),
-    [(TimeoutError(), RobotsUnreachable), (Stopped("stopped"), Stopped), (IgnoreRequest("redirect loop"), None)],
+    [
+        (DownloadTimeoutError(), RobotsUnreachable),
+        (Stopped("stopped"), Stopped),
+        (IgnoreRequest("redirect loop"), None),
+    ],
 )
 def test_a_failed_download_disallows_everything_unless_the_file_itself_is_broken(error, refusal):
     assert find_refusals(make_crawler(error=error), HOME) == [refusal]
@@ -101,3 +105,11 @@ class RefusingParser:
 @pytest.mark.parametrize(("status", "refusal"), [(200, RobotsForbidden), (404, None)])
 def test_a_projects_own_parser_decides_if_there_is_a_file(status, refusal):
     assert find_refusals(make_crawler(status=status, ROBOTSTXT_PARSER=RefusingParser), HOME) == [refusal]
+
+
+@pytest.mark.parametrize(("error", "cause"), [(None, ""), (DownloadTimeoutError(), "timeout")])
+def test_a_failure_of_the_network_is_told_from_an_error_of_the_server(error, cause):
+    robots = Robots.from_crawler(make_crawler(status=503, error=error))
+    with pytest.raises(RobotsUnreachable) as raised:
+        asyncio.run(robots.process_request(Request(HOME, meta={"download_slot": SLOT})))
+    assert raised.value.cause == cause

@@ -224,3 +224,45 @@ def test_a_stored_pause_that_ends_impossibly_late_is_deleted(index: Index) -> No
     host_pauses.restore_pauses(index, throttles)
     assert throttles.earlier_pauses == {}
     assert not index.list_entries(host_pauses.KIND)
+
+
+@pytest.mark.parametrize("reset", [HostThrottles.forget_blocks, lambda hosts: hosts.get("a:80").track_blocked(False)])
+def test_blocked_pages_count_only_if_they_come_in_a_row(reset) -> None:
+    throttles = HostThrottles(2, 100.0, lambda: False)
+    for _ in range(2):
+        for _ in range(MAX_BLOCKED - 1):
+            throttles.get("a:80").track_blocked(True)
+        reset(throttles)
+    assert not throttles.has_given_up
+
+
+def test_the_rest_of_the_longest_retry_after_is_kept_for_the_next_crawl() -> None:
+    throttle = make_throttle(clock := FakeClock())
+    throttle.obey_retry_after(60.0)
+    throttle.obey_retry_after(5.0)
+    clock.now_s += 20.0
+    assert throttle.requested_pause_s == 40.0
+
+
+def test_a_pause_from_an_earlier_crawl_counts_only_until_it_ends() -> None:
+    throttles = HostThrottles(2, 100.0, lambda: False)
+    throttles.earlier_pauses = {"ended:80": time.time() - 1, "lasting:80": time.time() + 3600}
+    assert not throttles.get("ended:80").is_given_up
+    assert throttles.get("lasting:80").is_given_up
+
+
+def test_a_limit_of_one_request_at_a_time_is_kept() -> None:
+    throttle = HostThrottles(1, 100.0, lambda: False).get("a:80")
+    steps = []
+
+    async def request() -> None:
+        async with throttle.acquire():
+            steps.append("start")
+            await asyncio.sleep(0)
+            steps.append("end")
+
+    async def request_twice() -> None:
+        await asyncio.gather(request(), request())
+
+    asyncio.run(request_twice())
+    assert steps == ["start", "end", "start", "end"]

@@ -8,6 +8,8 @@ from aggregator.errors import AggregatorError
 from aggregator.text.urls import (
     BadUrl,
     canonical,
+    is_home,
+    is_listing_like,
     is_same_page,
     is_story_like,
     join_url,
@@ -278,3 +280,28 @@ def test_story_urls_are_distinguished_from_listings(url: str, expected: bool) ->
 )
 def test_join_url_returns_an_http_url_or_an_empty_string(link: str, url: str) -> None:
     assert join_url("https://a.example/2026/story", link) == url
+
+
+@pytest.mark.parametrize(
+    ("url", "is_story"),
+    [
+        ("https://news.example/odessa-quill-opens-a-bakery", True),
+        ("https://news.example/?p=12345", True),
+        ("https://news.example/", False),
+        ("https://news.example/tag/bakeries?p=12345", False),
+        ("https://shop.news.example/odessa-quill-opens-a-bakery", False),
+        ("mailto:desk@news.example", False),
+    ],
+)
+def test_stories_are_told_from_listings_and_shops(url, is_story):
+    assert is_story_like(url) is is_story
+    assert is_listing_like(url) is not is_story
+
+
+@pytest.mark.parametrize(("path", "expected"), [("", True), ("/", True), ("/stars/", False), ("/?p=5", False)])
+def test_a_home_page_has_nothing_after_its_host(path, expected):
+    assert is_home(f"https://news.example{path}") is expected
+
+
+def test_a_host_is_the_same_however_its_accents_are_encoded():
+    assert canonical("https://fara\u0301ndula.example/a") == canonical("https://far\u00e1ndula.example/a")
