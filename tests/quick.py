@@ -9,7 +9,6 @@ import multiprocessing.util
 import socket
 import sys
 from collections.abc import Generator
-from textwrap import fill
 from typing import Any, NoReturn
 
 import pytest
@@ -60,6 +59,12 @@ class Guard:
             asyncio._set_running_loop(None)  # Playwright leaves one behind if its process cannot start
 
     @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_setup(self, item: pytest.Item) -> None:
+        """Keep other tests from the process that the crawls of the main job share, which a skip would leave broken."""
+        if self.is_active and "reactor_process" in getattr(item, "fixturenames", ()):
+            self.skip_test()
+
+    @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_makereport(self, call: pytest.CallInfo[None]) -> None:
         """Also report a skip if it was raised in a thread or a shared fixture, or if the test caught it."""
         error = call.excinfo and call.excinfo.value
@@ -100,14 +105,11 @@ def pytest_unconfigure(config: pytest.Config) -> None:
     reporter.write_line(
         "Left out: the tests on Elasticsearch, OpenSearch, Redis and Chromium, and all others that open"
     )
-    reporter.write_line("a socket or start a process, except for those of the main job (tests/test_main_job.py).")
+    reporter.write_line("a socket or start a process, except for those with the marker main_job.")
     if "not slow" in config.option.markexpr:
         reporter.write_line("The tests that are marked as slow were left out too.")
     if config.args_source == pytest.Config.ArgsSource.ARGS:
-        paths = ", ".join(config.args)
-        reporter.write_line(
-            fill(f"All tests outside these paths were left out, and `make test-quick` adds them: {paths}.", 100)
-        )
+        reporter.write_line("Only some test files were run. `make test-quick` adds the others.")
     reporter.write_line("`make test-all` runs everything. CONTRIBUTING.md says what that installs.")
 
 

@@ -147,6 +147,7 @@ def test_listing_pending_stories_does_not_scan_the_index(tmp_path: Path) -> None
     assert 0 < steps[1] <= steps[0]
 
 
+@pytest.mark.slow
 def test_the_clusterer_keeps_few_stories_in_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for module, name, limit in (
         (clusterer, "CHUNK_SIZE", 5),

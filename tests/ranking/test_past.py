@@ -48,6 +48,7 @@ SUED = f"{HIM} sued for fraud by his former manager"
         (CHARGE, f"{HIM} cancels a concert", False),
     ],
 )
+@pytest.mark.slow
 def test_the_outcome_of_the_same_matter_is_found_in_another_event(index, first, later, is_shown):
     stories = [*make_event("2025-03-01", first), *make_event("2025-09-01", later)]
     store(index, list(map(label_claim, stories)))

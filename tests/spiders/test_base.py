@@ -24,6 +24,8 @@ from tests.support.invented_events import make_events
 from tests.support.mock_site import MockResponse, MockSite
 from tests.support.reactor_process import start_reactor_process
 
+pytestmark = pytest.mark.main_job
+
 NOW = datetime.now(UTC)  # the crawls use the real clock, so comparisons allow for a large margin
 HOUR = timedelta(hours=1)
 
@@ -57,6 +59,7 @@ def test_stories_linked_from_a_feed_reach_the_pipeline(runner: CrawlRunner, site
     assert not result.counts.unasked
 
 
+@pytest.mark.slow
 def test_each_story_of_a_feed_longer_than_the_queue_is_fetched_once(runner: CrawlRunner, site: MockSite) -> None:
     stories = [f"/story/{number}" for number in range(2 * MAX_QUEUED_REQUESTS + 1)]
     feed = site.add_feed("/feed", *stories)
@@ -321,6 +324,7 @@ def test_a_redirect_within_the_site_records_the_requested_url(runner: CrawlRunne
     assert get_record(runner, site.url("/story/1")).outcome == "empty"
 
 
+@pytest.mark.slow
 def test_a_crawl_that_is_killed_loses_no_link_although_the_feed_is_unchanged(
     runner: CrawlRunner, site: MockSite
 ) -> None:
@@ -375,6 +379,7 @@ async def _start_with_failing_index(spider: NewsSpider):  # type: ignore[no-unty
     [(Glimmer, 14), (Dispatch, 17), (Scoopster, 15), (Farandula, 8)],
     ids=["glimmer", "dispatch", "scoopster", "farandula"],
 )
+@pytest.mark.slow
 def test_a_demo_spider_finds_all_stories_and_does_not_fetch_them_again(
     runner: CrawlRunner, spider: type[NewsSpider], stories: int
 ) -> None:

@@ -3,11 +3,15 @@
 from datetime import UTC, datetime, timedelta
 from email.utils import format_datetime
 
+import pytest
+
 from aggregator.index import open_index
 from aggregator.spiders.discovery.site import Source
 from aggregator.spiders.discovery.state import DiscoveryState
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_site import MockResponse, MockSite
+
+pytestmark = pytest.mark.main_job
 
 NOW = datetime.now(UTC)
 
@@ -147,3 +151,23 @@ def test_no_other_source_is_sought_while_one_feed_works(runner: CrawlRunner, sit
     result = runner.crawl({"feeds": feeds}, [site.address])
     assert result.counts.unread == 1
     assert site.statuses("/") == []
+
+
+def test_the_urls_that_are_only_tried_do_not_count_as_failed_sources(runner: CrawlRunner, site: MockSite) -> None:
+    result = runner.crawl({"feeds": (site.url("/gone"),)}, [site.address])
+    assert site.statuses("/") == [404]
+    assert dict(result.counts.discovery_failed) == {"http 404": 1}
+
+
+def test_a_feed_of_the_same_section_is_tried_before_that_of_the_whole_site(runner: CrawlRunner, site: MockSite) -> None:
+    feeds = site.add_feed("/feed", "/showbiz/story/1"), site.add_feed("/showbiz/feed", "/story/2")
+    site.put("/", "".join(f'<link rel="alternate" type="application/rss+xml" href="{feed}">' for feed in feeds))
+    assert runner.crawl({"feeds": (site.url("/showbiz/rss"),)}, [site.address]).paths == ["/story/2"]
+
+
+def test_a_site_is_followed_if_only_its_home_page_shows_that_it_has_moved(runner: CrawlRunner, site: MockSite) -> None:
+    with MockSite() as new_site:
+        new_home = new_site.add_listing("/", "/story/1", "/story/2", "/story/3")
+        site.responses["/"] = MockResponse(b"", 301, {"Location": new_home}, has_validators=False)
+        result = runner.crawl({"feeds": (site.url("/feed"),)}, [site.address, new_site.address])
+    assert sorted(result.paths) == ["/story/1", "/story/2", "/story/3"]

@@ -14,6 +14,7 @@ from tests.support.hostile_server import HostileServer
 from tests.support.mock_site import MockResponse, MockSite
 
 
+@pytest.mark.main_job
 def test_a_failing_feed_is_counted_and_does_not_stop_the_next(runner: CrawlRunner, site: MockSite) -> None:
     feeds = (site.url("/missing"), site.add_feed("/feed", "/story/1"), site.url("/page"), "http://[broken/feed")
     site.put("/page", "<html><body>No feed</body></html>")
@@ -62,6 +63,7 @@ def test_an_empty_response_to_a_conditional_request_is_retried_unconditionally(
         assert [len(runner.crawl(spec, [server.address]).pages) for _ in range(2)] == [1, 2]
 
 
+@pytest.mark.main_job
 def test_listing_pagination_stops_at_a_page_without_new_stories(runner: CrawlRunner, site: MockSite) -> None:
     for n in (1, 2, 3, 4):
         path = "/news" if n == 1 else f"/news?page={n}"
@@ -109,6 +111,7 @@ def test_a_sitemap_loop_is_not_followed_forever(runner: CrawlRunner) -> None:
         assert 1 <= server.hits("/sitemap/loop.xml") <= 10
 
 
+@pytest.mark.main_job
 def test_tag_author_and_category_sitemaps_are_skipped(runner: CrawlRunner, site: MockSite) -> None:
     names = ("post_tag-sitemap.xml", "author-sitemap.xml", "category-sitemap2.xml", "post-sitemap.xml")
     children = "".join(f"<sitemap><loc>{site.url(f'/{name}')}</loc></sitemap>" for name in names)
@@ -132,6 +135,7 @@ def test_only_both_ends_of_a_long_undated_index_are_requested(runner: CrawlRunne
     assert len(requested_paths) <= 12
 
 
+@pytest.mark.main_job
 def test_the_children_of_an_unchanged_index_are_requested_again(runner: CrawlRunner, site: MockSite) -> None:
     site.put("/index.xml", f"<sitemapindex><sitemap><loc>{site.url('/map.xml')}</loc></sitemap></sitemapindex>")
     for n in (1, 2):
@@ -151,6 +155,7 @@ def test_bad_children_do_not_stop_the_rest_of_an_index(runner: CrawlRunner, site
     assert site.statuses("/index.xml") == [200]
 
 
+@pytest.mark.main_job
 def test_feed_pagination_continues_only_while_all_stories_are_new(runner: CrawlRunner, site: MockSite) -> None:
     for n in range(1, 6):
         entry = f'<entry><title>A</title><id>{n}</id><link href="{site.add_story(f"/story/{n}")}"/></entry>'

@@ -80,6 +80,7 @@ def test_a_story_is_credited_to_the_projects_site_on_its_domain(monkeypatch: pyt
     assert [outlets.credit(url, None) for url in urls] == ["tmz", "tea.substack.com", ""]
 
 
+@pytest.mark.main_job
 def test_an_inactive_section_takes_only_its_own_stories_from_a_wider_feed(runner: CrawlRunner, site: MockSite) -> None:
     spec = {"feeds": (publish(site, "/news/rss", POSTS[:1]),)}
     sport = Post(8, NOW + 2 * DAY, "sport")

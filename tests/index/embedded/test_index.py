@@ -98,6 +98,7 @@ def test_a_damaged_fulltext_index_is_rebuilt_at_opening(tmp_path: Path, damage: 
 
 
 @pytest.mark.parametrize("size", [0, 3, 17, 39])
+@pytest.mark.slow
 def test_a_truncated_fulltext_file_causes_a_rebuild(tmp_path: Path, size: int) -> None:
     """Some truncated files make tantivy panic."""
     create_index(tmp_path)
