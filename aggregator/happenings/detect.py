@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from functools import lru_cache, partial
 
 from aggregator.happenings.kinds import BROADER, HAPPENINGS
@@ -11,6 +12,9 @@ from aggregator.text.wordlists import load_dictionary
 
 MAX_TITLE_CHARS = 300
 CLEAR_RATIO = 2  # between the words of two languages, from which a headline with both is plainly in one
+BODY_SAMPLE_CHARS = 600
+MIN_ENGLISH_WORDS = 3  # of the following, in that much of an English text
+_ENGLISH_SMALL_WORD = re.compile(r"\b(?:the|and|with|that|from|his|she|they|after|said|were|would|who)\b")
 _WORD = re.compile(r"(?<!\w['’])\b[^\W\d_]{2,}\b(?!['’]t\b)")  # without the halves of "didn't"
 _pattern = partial(section_pattern, "headlines.txt")
 _QUOTES = str.maketrans("‘’“”", "''\"\"")
@@ -44,39 +48,66 @@ def detect_happenings(title: str, among: Iterable[str] = HAPPENINGS) -> tuple[st
     return _match_kinds(normalise_headline(title), _pattern, among)
 
 
-def detect_in_language(title: str, story_language: str | None) -> tuple[str, ...]:
+def detect_in_language(title: str, story_language: str | None, body: str = "") -> tuple[str, ...]:
     """Like `detect_happenings`, for a headline in any language."""
-    language = headline_language(title, story_language)
+    language = headline_language(title, story_language, body)
     if language == "en":
         return detect_happenings(title)
     return _match_kinds(normalise_in_language(title, language), partial(language_pattern, language), HAPPENINGS)
 
 
 def normalise_in_language(title: str, language: str) -> str:
-    """Return a headline that is not English in lower case, with "_" for each quoted title and figure of speech."""
+    """Return a headline that is not English in lower case, with "_" for each title, past role and figure of speech."""
     text = " ".join(title[:MAX_TITLE_CHARS].translate(_QUOTES).translate(_OTHER_QUOTES).split())
     if not language_pattern(language, "fiction").search(text.lower()):  # the title of a show may be what marks a plot
         text = _QUOTED_TITLE.sub("_", text)
-    return language_pattern(language, "figures of speech").sub("_", text.lower())
+    text = language_pattern(language, "career").sub("_", text.lower())
+    return language_pattern(language, "figures of speech").sub("_", text)
 
 
 def has_english_headline(story: Story) -> bool:
     """Return whether the rules for English can judge a story's headline."""
-    return headline_language(story.title, story.language) == "en"
+    return headline_language(story.title, story.language, story.body) == "en"
+
+
+def with_english_topics(story: Story) -> Story:
+    """Return a story with only the topics that its headline names in English words.
+
+    Use this wherever topics choose among headlines, or tell news from a repeat. We recognise a denial only in English,
+    so the topics of other languages would put a false death in the place of its denial. They only find and rank news.
+    """
+    if not story.happenings or has_english_headline(story):
+        return story
+    english = detect_happenings(story.title, among=story.happenings)
+    return replace(story, happenings=tuple(kind for kind in story.happenings if kind in english))
+
+
+def headline_language(title: str, story_language: str | None, body: str = "") -> str:
+    """Return the code of the language whose patterns read a headline.
+
+    That is the story's language, unless the headline or the body is plainly English, because a site may declare a wrong
+    one. If the story has none, it is English, unless the headline is plainly in another language that has patterns.
+    """
+    if story_language == "en":
+        return "en"
+    return _choose_language(title[:MAX_TITLE_CHARS], story_language, body[:BODY_SAMPLE_CHARS])
 
 
 @lru_cache(maxsize=4096)
-def headline_language(title: str, story_language: str | None) -> str:
-    """Return the code of the language whose patterns read a headline.
-
-    That is the story's language, unless the headline is plainly English, because a site or a feed may declare a wrong
-    one. If the story has none, it is English, unless the headline is plainly in another language that has patterns.
-    """
-    title = title[:MAX_TITLE_CHARS]
+def _choose_language(title: str, story_language: str | None, opening: str) -> str:
     if not story_language:
         return _guess_language(title)
     language = re.split("[-_]", story_language.lower())[0]
-    return "en" if language.startswith("en") or _is_english_rather_than(title, language) else language
+    if language.startswith("en") or _is_english_rather_than(title, language):
+        return "en"
+    # The body may be an English notice under a headline that is not.
+    is_foreign = _guess_language(title) != "en" or _has_own_cue(title, language)
+    return "en" if not is_foreign and _is_english_text(opening, language) else language
+
+
+def _is_english_text(text: str, language: str) -> bool:
+    english, other = _count_words(_ordinary_words(text), language)
+    return len(_ENGLISH_SMALL_WORD.findall(text)) >= MIN_ENGLISH_WORDS and english > CLEAR_RATIO * other
 
 
 def _is_english_rather_than(title: str, language: str) -> bool:
@@ -111,6 +142,11 @@ def _has_own_words(title: str, language: str) -> bool:
     text = title.lower()
     if language_pattern(language, "small words").search(text if title.isupper() else title):  # "De" is part of a name
         return True
+    return _has_own_cue(title, language)
+
+
+def _has_own_cue(title: str, language: str) -> bool:
+    text = title.lower()
     cues = (cue[0] for kind in HAPPENINGS for cue in language_pattern(language, kind).finditer(text))
     return any(not load_dictionary().issuperset(_WORD.findall(cue)) and not detect_happenings(cue) for cue in cues)
 

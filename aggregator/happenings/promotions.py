@@ -45,7 +45,7 @@ def detect_promotion(story: Story) -> Promotion | None:
         return "sponsored"
     earns_commission = story.promotion == "shopping" or discloses_commission(first_paragraph)
     # Some outlets have such notes and links on every page, and a death must not be hidden as shopping.
-    if earns_commission and set(detect_in_language(story.title, story.language)) <= _SHOP_HAPPENINGS:
+    if earns_commission and set(detect_in_language(story.title, story.language, story.body)) <= _SHOP_HAPPENINGS:
         return "shopping"
     return "plug" if _pattern("plug opening").search(first_paragraph.lower()) else None
 

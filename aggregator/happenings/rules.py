@@ -71,6 +71,9 @@ def read_in_language(headline: Headline, kind: str, language: str, year: int) ->
     is_rumour = "?" in text or pattern("doubt").search(text) is not None
     for report in pattern(f"news {kind}").finditer(text):
         clause = _CLAUSE_BORDER.split(text[: report.start()])[-1]
+        rest = _CLAUSE_BORDER.split(text[report.end() :])[0]
+        if pattern("negation").search(clause + report[0].rpartition(",")[2]) or _is_qualified(rest, kind, language):
+            continue
         is_subject = not pattern("preposition").search(clause)
         people = _first_names(headline, language, *report.span()) if is_subject else frozenset()
         if kind in OF_OPPONENTS and (opponents := pattern("names").match(text, report.end() + 1)):
@@ -83,6 +86,13 @@ def read_in_language(headline: Headline, kind: str, language: str, year: int) ->
     else:
         owners = [_find_owners(headline, cue, kind, language) for cue in pattern(kind).finditer(text)]
     yield from (HappeningMention(kind, people, is_passing=True) for people in owners if people)
+
+
+def _is_qualified(rest: str, kind: str, language: str) -> bool:
+    """Return whether the rest of a clause denies the news of a couple, or shows that a split is that of others."""
+    if kind == "split" and language_pattern(language, "of relative").match(rest.lstrip()):
+        return True
+    return kind in OF_COUPLES and language_pattern(language, "negation").search(rest) is not None
 
 
 def _find_owners(headline: Headline, cue: re.Match[str], kind: str, language: str) -> frozenset[str]:

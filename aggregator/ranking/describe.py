@@ -52,7 +52,7 @@ def describe(id: str, members: Iterable[Member], now: datetime) -> Cluster:
         heat=heat(stories, now),
         turns=find_turns(claims, started),
         citation=latest_denial(story.citation for story in stories if denies(story, lead)) or lead.citation,
-        happenings=main_happenings([story.happenings for story in stories]),
+        happenings=main_happenings([story.all_happenings or story.happenings for story in stories]),
         thread=main_thread(story.thread for story in stories),
     )
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 
-from aggregator.happenings.detect import has_english_headline
 from aggregator.happenings.grammar import Headline, strip_background
 from aggregator.happenings.news import happening_mentions, own_happenings, title_mentions
 from aggregator.happenings.patterns import section_pattern
@@ -59,20 +58,11 @@ def _find_first_statements(story: Story, earlier: Sequence[Story]) -> list[Happe
     stated = _stated_happenings(story)
     if not stated:
         return []
-    if has_english_headline(story):  # its reader may not have understood the others
-        earlier = [other for other in earlier if has_english_headline(other)]
-    else:  # few wordings count as statements there, so an earlier one would often be missed
-        told = {kind for other in earlier if not _is_in_doubt(other) for kind in other.happenings}
-        stated = [mention for mention in stated if mention.kind not in told]
     if any(_reports_same_relative(story, other) for other in earlier):
         stated = [mention for mention in stated if mention.kind != "death"]
     known = [mention for other in earlier for mention in _known_happenings(other)]
     new = [mention for mention in stated if not any(_is_same(mention, other) for other in known)]
     return [mention for mention in new if not _is_known_of_partner(mention.kind, story, earlier)]
-
-
-def _is_in_doubt(story: Story) -> bool:
-    return "?" in story.title or any(mention.is_rumour for mention in happening_mentions(story))
 
 
 def _stated_happenings(story: Story) -> list[HappeningMention]:

@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Self
 
 from aggregator.clusters.citations import cite
+from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Attribution, Citation, Claim, Evidence, Mention, Profile, Story, TaggedPerson, UnlinkedName
 from aggregator.ranking.weight import MAJOR_HAPPENINGS, is_major_news
@@ -20,6 +21,7 @@ class Member:
     is_withdrawn: it was taken down or retracted. is_promotion: it is not news.
     has_own_major: its headline reports or follows up its subject's death, arrest, wedding or the like.
     is_follow_up: it has such a happening only as the background of something else. is_major_news: it reports one.
+    happenings: those that may choose a headline. all_happenings: also those that `with_english_topics` leaves out.
     url, publisher, names: those of the story. opening, body_chars: the start and the length of its text.
     """
 
@@ -48,6 +50,7 @@ class Member:
     body_chars: int = 0
     is_major_news: bool = False
     names: tuple[UnlinkedName, ...] = ()
+    all_happenings: tuple[str, ...] = ()
 
     @property
     def evidence(self) -> Evidence | None:
@@ -62,6 +65,8 @@ class Member:
     @classmethod
     def from_story(cls, story: Story) -> Self:
         """The member for a stored story."""
+        all_happenings = story.happenings
+        story = with_english_topics(story)
         major = MAJOR_HAPPENINGS.intersection(story.happenings)
         return cls(
             id=story.id,
@@ -77,6 +82,7 @@ class Member:
             is_copy=story.duplicate_of is not None,
             citation=cite(story) if not story.is_withdrawn else None,
             happenings=story.happenings,
+            all_happenings=all_happenings,
             thread=story.thread,
             is_withdrawn=story.is_withdrawn,
             is_promotion=story.promotion is not None,

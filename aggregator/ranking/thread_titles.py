@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
+from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.news import news_happenings, title_mentions
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Story
@@ -29,7 +30,7 @@ def choose_title(stories: Sequence[Story]) -> Story:
     language = Counter(story.language for story in quotable).most_common(1)[0][0]
     candidates = sorted((story for story in quotable if story.language == language), key=lambda story: story.time)
     people = _relative(Counter(person for story in stories for person in story.subject_ids))
-    happenings = Counter(kind for story in stories for kind in story.happenings)
+    happenings = Counter(kind for story in stories for kind in with_english_topics(story).happenings)
     words = _relative(Counter(word for story in candidates for word in stems(story.title)))
     outlets = _relative(Counter(event or "" for event, _ in {(story.cluster, story.site) for story in stories}))
 
@@ -37,7 +38,9 @@ def choose_title(stories: Sequence[Story]) -> Story:
         story = candidates[position]
         title_words = stems(story.title)
         centrality = sum(words[word] for word in title_words) / max(len(title_words), MIN_WORDS)
-        own_news = news_happenings(story, [mention.person for mention in title_mentions(story)[:1]])
+        own_news = news_happenings(
+            with_english_topics(story), [mention.person for mention in title_mentions(story)[:1]]
+        )
         happening_share = max((happenings[kind] for kind in own_news), default=0) / len(stories)
         happening = float(happening_share >= HAPPENING_SHARE)
         penalty = LATENESS_PENALTY * position / len(candidates)

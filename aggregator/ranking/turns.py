@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from aggregator.happenings.detect import detect_in_language
+from aggregator.happenings.detect import detect_in_language, with_english_topics
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
@@ -77,6 +77,7 @@ def classify_turn(later: Story, shown: Story, earlier: Sequence[Story] = ()) -> 
 
     earlier: the stories of the event before *shown*.
     """
+    later, shown = with_english_topics(later), with_english_topics(shown)
     if not _may_turn(later) or not is_same_language(later, shown) or not is_plain_report(later):
         return None
     if confirms_after_all(later, shown):
@@ -94,7 +95,7 @@ def with_headline(story: Story, title: str) -> Story:
     """Return a story as a reader had it, before its outlet changed the headline. The former text is left out."""
     places = ((mention, title.find(mention.text)) for mention in title_mentions(story))
     mentions = tuple(replace(mention, start=at, end=at + len(mention.text)) for mention, at in places if at >= 0)
-    happenings = detect_in_language(title, story.language)
+    happenings = detect_in_language(title, story.language, story.body)
     return replace(story, title=title, body="", mentions=mentions, happenings=happenings, evidence=None)
 
 

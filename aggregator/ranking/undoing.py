@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable, Sequence
 
 from aggregator.clusters.words import is_negated, negated_words
-from aggregator.happenings.detect import detect_happenings
+from aggregator.happenings.detect import detect_happenings, with_english_topics
 from aggregator.happenings.grammar import Headline, strip_background
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import is_look_back, title_mentions
@@ -42,6 +42,7 @@ def undoes(later: Story, shown: Story, earlier: Sequence[Story] = ()) -> bool:
 
     earlier: the stories of the event before *shown*. What they report, *shown* may say in other words.
     """
+    later, shown = with_english_topics(later), with_english_topics(shown)
     if takes_back_grave_news(later, shown):
         return True
     if _find_new_cues(later, "settlement", shown, earlier):

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Iterable, Sequence
 
-from aggregator.happenings.detect import headline_language
+from aggregator.happenings.detect import headline_language, with_english_topics
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import happening_mentions, is_look_back, title_mentions
 from aggregator.happenings.patterns import language_pattern
@@ -83,7 +83,7 @@ def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
     if MAJOR_HAPPENINGS.isdisjoint(story.happenings):
         return False
     ids = people or frozenset(story.subject_ids)
-    language = headline_language(story.title, story.language)
+    language = headline_language(story.title, story.language, story.body)
     is_announced = language == "en" and has_wording(story.title, "announcement")
     news = (mention for mention in happening_mentions(story) if is_announced or not mention.is_passing)
     major = [mention for mention in news if mention.kind in MAJOR_HAPPENINGS and not mention.is_rumour]
@@ -94,6 +94,11 @@ def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
         introductions = (story.title, story.body) if is_announced else (story.title,)
         return bool(major) and any(has_wording(text[:MAX_CHARS], "entertainer") for text in introductions)
     return any(not mention.people.isdisjoint(ids) for mention in major)
+
+
+def is_major_in_english(story: Story, people: Collection[str] = ()) -> bool:
+    """Like `is_major_news`, for choosing among headlines. `with_english_topics` says why they differ."""
+    return is_major_news(with_english_topics(story), people)
 
 
 def is_politician(gazetteer: Gazetteer, person_id: str) -> bool:

@@ -14,7 +14,10 @@ from aggregator.clusters.words import all_stems
 from aggregator.digest.changes import StoryChange, story_changes
 from aggregator.digest.quotes import CreditedQuote, quote_story
 from aggregator.digest.sections import display_title
-from aggregator.happenings.detect import detect_happenings, detect_in_language, has_english_headline
+from aggregator.happenings.detect import (
+    detect_in_language,
+    with_english_topics,
+)
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
 from aggregator.ranking.developments import is_reversal, reverses
@@ -181,10 +184,10 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
     reversal = next((entry for place, entry in enumerate(entries) if overtaken and place not in overtaken), None)
     known_words, known_happenings = set[str](), set[str]()
     earlier: list[Story] = []
-    texts = ((text, entry) for entry in entries for text in _texts_with_news(stories[entry.story]))
+    texts = ((with_english_topics(text), entry) for entry in entries for text in _texts_with_news(stories[entry.story]))
     for story, entry in sorted(texts, key=lambda pair: pair[0].first_seen):
         current = stories[entry.story]
-        happenings = _major_in_english(story)
+        happenings = MAJOR_HAPPENINGS.intersection(story.happenings)
         follows_itself = story.first_seen != current.first_seen or all(other.site == story.site for other in earlier)
         has_sources = entry.role == "reports"
         min_share = 0 if has_sources and follows_itself else MIN_NEW_SHARE
@@ -199,16 +202,6 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
         known_words |= _news_words(story)
         known_happenings |= happenings
         earlier.append(story)
-
-
-def _major_in_english(story: Story) -> frozenset[str]:
-    """Return the major happenings that a headline names in English words.
-
-    The patterns of other languages miss too many wordings to show that a topic is new to an event. Nor must they hide
-    the first English report from a reader who didn't understand an earlier one.
-    """
-    kinds = MAJOR_HAPPENINGS.intersection(story.happenings)
-    return kinds if has_english_headline(story) else kinds.intersection(detect_happenings(story.title))
 
 
 def _is_clear(story: Story) -> bool:
@@ -258,7 +251,7 @@ def _texts_with_news(story: Story) -> tuple[Story, ...]:
     if rewrite is None:
         return (story,)
     old = rewrite.before
-    happenings = detect_in_language(old.title, story.language)
+    happenings = detect_in_language(old.title, story.language, story.body)
     former = replace(story, title=old.title, body=old.body, revision=old.number, happenings=happenings)
     return former, replace(story, first_seen=rewrite.at)
 

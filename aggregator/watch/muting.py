@@ -7,7 +7,7 @@ from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Exact, Node, all_of, any_of
+from aggregator.query.nodes import Between, Exact, Node, all_of, any_of, wanted_values
 from aggregator.store.entries import update_entry
 from aggregator.watch.detection import MAX_DELAY
 from aggregator.watch.events import ALL_WATCHES, MUTED_KIND, EventLoader
@@ -44,12 +44,17 @@ def mute_events(index: Index, config: Config, stories: Collection[Story], now: d
         _mark_checked(index, name, {cluster: events.fingerprint(cluster) for cluster in sorted(unmatched)}, now)
 
 
-def mute_new_matches(index: Index, config: Config, story: Story) -> None:
-    """Mute a stored story for each watch that it doesn't match yet. Call this before it gains its further pages."""
+def mute_new_matches(index: Index, config: Config, story: Story, topics: Collection[str] = ()) -> None:
+    """Mute a stored story for each watch that it doesn't match yet. Call this before it gains further pages or topics.
+
+    topics: mute it only for the watches that ask for one of these.
+    """
     now = datetime.now(UTC)
     if news_time(story) < now - MAX_DELAY:
         return
     for name, query in _parse_watches(index, config, now):
+        if topics and set(topics).isdisjoint(wanted_values(query, "happening")):
+            continue
         if not _find_events(index, all_of(query, Exact("cluster", story.event_id))):
             mute_stories(index, [story], now, name)
 

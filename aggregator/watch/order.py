@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from aggregator.model import Story
 from aggregator.ranking.reversals import takes_back
-from aggregator.ranking.weight import is_major_news
+from aggregator.ranking.weight import is_major_in_english
 from aggregator.watch.bulletin import Alert
 
 
@@ -20,7 +20,7 @@ def order_alerts(alerts: Iterable[tuple[Alert, Story]]) -> tuple[Alert, ...]:
 
 
 def _rank_beside_denial(alert: Alert, story: Story) -> int:
-    if not alert.is_update and is_major_news(story):
+    if not alert.is_update and is_major_in_english(story):
         return 0
     return 1 if _brings_denial(alert) else 2
 

@@ -9,7 +9,7 @@ from aggregator.query.nodes import Between, all_of
 from aggregator.ranking.death_turns import scan_death_turns
 from aggregator.ranking.turns import NewsTurn
 from aggregator.ranking.undoing import GRAVE_HAPPENINGS, refutes_grave_news
-from aggregator.ranking.weight import is_major_news
+from aggregator.ranking.weight import is_major_in_english
 from aggregator.watch.alert_building import build_alert
 from aggregator.watch.bulletin import Alert, AlertHistory
 from aggregator.watch.events import AnalysedEvent, EventLoader
@@ -138,6 +138,6 @@ def _build_turn_alert(
 def _takes_lead(main: NewsTurn, turns: Iterable[NewsTurn], alert: Alert, lead: Story) -> bool:
     """Return whether a turn replaces the story that an alert links to, which gives a message its subject."""
     if not main.is_grave:
-        return alert.is_update and not alert.urgency and not is_major_news(lead)
+        return alert.is_update and not alert.urgency and not is_major_in_english(lead)
     is_refuted = any(refutes_grave_news(turn.story, lead) for turn in turns)
     return is_refuted or alert.urgency not in GRAVE_HAPPENINGS

@@ -40,6 +40,11 @@ def make_story_in(language: str, title: str) -> Story:
         ("it", "È morta Odalys, voce del porto", "death"),
         ("it", "Odalys è incinta", "pregnant"),
         ("pt", "Morre Odalys, aos 81 anos", "death"),
+        ("es", "Muere Odalys, ganadora del Goya en 1998, a los 81 años", "death"),
+        ("es", "Muere la actriz y cantante Odalys, famosa por su personaje de Pepa", "death"),
+        ("fr", "Mort de Odalys : l'actrice avait 81 ans", "death"),
+        ("fr", "Odalys annonce sa fausse couche", "miscarriage"),
+        ("it", "È morta Odalys, una delle voci più amate", "death"),
         ("pt-BR", "Odalys se casa em um farol", "married"),
     ],
 )
@@ -67,6 +72,16 @@ def test_a_plain_report_is_the_persons_own_news(language, title, kind):
         ("it", "Odalys, il fratello Ugo, è morto"),
         ("it", "Odalys, morto il padre"),
         ("pt", "Tavian, amigo de Odalys, morre aos 81"),
+        ("pt", "O luto de Odalys após perder a mãe"),
+        ("fr", "Le deuil de Odalys"),
+        ("fr", "Odalys interpellée sur son poids"),
+        ("de", "Nachruf von Odalys"),
+        ("de", "Odalys: Tod eines Freundes"),
+        ("de", "Odalys: Trennung ihrer Eltern"),
+        ("es", "Muere la actriz que dobló a Odalys"),
+        ("es", "Muere el actor Pepe Soto y Odalys lo despide"),
+        ("es", "Odalys, ganadora del Goya, murió a los 81 años en 1998"),
+        ("es", "Muere Odalys: su personaje deja el faro"),
         ("pt", "Odalys morre na novela das nove"),
     ],
 )
@@ -114,6 +129,28 @@ def test_a_word_that_looks_english_gives_no_topic(language, title):
 @pytest.mark.parametrize("title", ["Odalys Merrowick dies at 81", "Odalys De Vane Arrested In LA", "Odalys is sued"])
 def test_an_english_headline_keeps_its_topics_in_a_story_with_a_wrong_language(language, title):
     assert detect_in_language(title, language) == detect_happenings(title) != ()
+
+
+@pytest.mark.parametrize(
+    ("language", "title"),
+    [
+        ("pt", "Odalys arrested in Rio de Janeiro"),
+        ("fr", "Odalys Arrested at Tour de France"),
+        ("es", "ODALYS ARRESTED IN LOS ANGELES"),
+        ("de", "Odalys dies in Paris"),
+    ],
+)
+def test_an_english_body_shows_that_the_language_of_a_story_is_wrong(language, title):
+    body = "The singer was there with her band, and the police said that more would follow."
+    story = tag_and_label(make_outlet_story("quay", title=title, language=language, body=body))
+    assert story.happenings == detect_happenings(title) != ()
+
+
+@pytest.mark.parametrize(
+    "title", ["Keine Anklage gegen Odalys", "Odalys ist nie Mutter geworden", "Odalys: Scheidung kommt nicht infrage"]
+)
+def test_a_negated_happening_is_no_news(title):
+    assert news_happenings(make_story_in("de", title)) == ()
 
 
 def test_a_loanword_gives_a_topic_in_a_language_without_patterns():

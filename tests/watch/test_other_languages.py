@@ -1,7 +1,17 @@
 """The topics of headlines that are not English serve watches, but make no alert urgent."""
 
-import pytest
+import asyncio
+from dataclasses import replace
+from unittest.mock import Mock, patch
 
+import pytest
+import time_machine
+
+from aggregator.index.retag_queue import RetagTask, add_task
+from aggregator.model import Page
+from aggregator.pipeline.edit_check import EditChecker
+from aggregator.pipeline.item import Item
+from aggregator.pipeline.reprocess.retag_job import QueueRetagger
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import NOON
@@ -11,6 +21,12 @@ pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 GERMAN = tag_and_label(make_outlet_story("kai", title="Odalys am Hafen festgenommen", language="de"))
 ENGLISH = tag_and_label(make_outlet_story("quay", NOON + HOUR, title="Odalys arrested at the harbour"))
+
+
+def store_without_topics(subscriber: Subscriber) -> None:
+    with patch("aggregator.happenings.labels.detect_in_language", return_value=()):  # as before its patterns existed
+        subscriber.index.put([GERMAN])
+    subscriber.index.refresh()
 
 
 def test_an_arrest_in_a_german_headline_waits_for_the_morning(subscriber: Subscriber) -> None:
@@ -33,14 +49,45 @@ def test_the_first_english_report_is_sent_after_a_german_one(subscriber: Subscri
 
 
 @pytest.mark.parametrize(
-    ("first", "count"), [("Odalys im Krankenhaus", 2), ("Ganz Hamburg trauert um die Sängerin", 1)]
+    ("topic", "german", "english"),
+    [
+        ("death", "Odalys ist tot", "Odalys dies at 81"),
+        ("death", "Odalys ist tot", "Is Odalys dead? You won't believe this"),
+        ("health", "Odalys im Krankenhaus", "Odalys in hospital"),
+    ],
 )
-def test_a_german_report_is_an_update_only_if_its_topic_is_new(subscriber: Subscriber, first: str, count: int) -> None:
-    earlier = tag_and_label(make_outlet_story("kai", title=first, language="de"))
-    later = tag_and_label(make_outlet_story("mole", NOON + HOUR, title="Odalys ist tot", language="de"))
-    subscriber.watch(query="Odalys OR Sängerin")
-    subscriber.index.put([earlier])
-    subscriber.check(NOON + MINUTE)
-    store_as_event(subscriber.index, earlier, later)
-    subscriber.check(NOON + 2 * HOUR)
-    assert len(subscriber.messages()) == count
+def test_a_watch_of_a_topic_gets_one_english_headline_after_a_german_one(
+    subscriber: Subscriber, topic: str, german: str, english: str
+) -> None:
+    subscriber.watch(query=f"happening:{topic}")
+    stories = []
+    for hour, (language, title) in enumerate([("de", german), ("en", english), ("en", english)]):
+        at = NOON + hour * HOUR
+        stories.append(tag_and_label(make_outlet_story(f"site{hour}", at, title=title, language=language)))
+        store_as_event(subscriber.index, *stories)
+        subscriber.check(at + MINUTE)
+    assert subscriber.titles() == [[german], [english]]
+
+
+@pytest.mark.parametrize(("query", "count"), [("happening:arrest", 0), ("happening:arrest OR Hafen", 1)])
+def test_a_topic_that_an_old_story_gains_in_a_recheck_is_no_news(
+    subscriber: Subscriber, query: str, count: int
+) -> None:
+    subscriber.watch(query=query)
+    store_without_topics(subscriber)
+    page = Page(GERMAN.url, b"", GERMAN.site, NOON + DAY)
+    item = replace(Item.of(page), story=replace(GERMAN, fetched=page.fetched))
+    checker = EditChecker(subscriber.index, Mock(), subscriber.folder, subscriber.config)
+    with time_machine.travel(page.fetched):
+        subscriber.index.put([asyncio.run(checker.check(item))])
+    assert subscriber.check(NOON + DAY + MINUTE).told == count
+
+
+def test_a_topic_that_an_old_story_gains_with_a_change_of_people_is_no_news(subscriber: Subscriber) -> None:
+    subscriber.watch(query="happening:arrest")
+    store_without_topics(subscriber)
+    add_task(subscriber.index, "odalys", RetagTask(names=("Odalys",)))
+    with time_machine.travel(NOON + DAY):
+        QueueRetagger(subscriber.index, subscriber.config).run_batch(NOON + DAY)
+    assert "arrest" in subscriber.index.get([GERMAN.id])[0].happenings
+    assert subscriber.check(NOON + DAY + MINUTE).told == 0

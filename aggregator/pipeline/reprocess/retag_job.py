@@ -12,6 +12,7 @@ from aggregator.config import Config
 from aggregator.dedupe.duplicates import is_false_duplicate
 from aggregator.dedupe.event_corrections import follow_gazetteer
 from aggregator.errors import BadInput, BadSetting, IndexBehind
+from aggregator.happenings.labels import find_gained_topics
 from aggregator.index import Index, IndexResponse, Search
 from aggregator.index.maintenance import upgrade_fulltext
 from aggregator.index.retag_queue import UPGRADE, QueuedTask, RetagTask, list_tasks, queue_version_change, save_progress
@@ -25,7 +26,7 @@ from aggregator.query.visibility import including_hidden
 from aggregator.revisions.merge import restore_summary
 from aggregator.schedule.people_changes import have_people_changed, queue_people_changes
 from aggregator.schedule.work.maintenance import JobFunction
-from aggregator.watch.muting import WatchBusy, mute_checked_stories, mute_events, mute_stories
+from aggregator.watch.muting import WatchBusy, mute_checked_stories, mute_events, mute_new_matches, mute_stories
 
 log = logging.getLogger(__name__)
 WAIT_S = 1.0  # the pause between attempts while the full-text index is being rebuilt or a watch is being checked
@@ -98,6 +99,8 @@ class QueueRetagger:
             mute_events(self._index, self._config, changed, now)
             self._restore_summaries(stories)
             self._free_false_duplicates(stories, now)
+        else:
+            self._mute_gained_topics(stories)
 
         written = self._index.retag(changed) if changed else 0
         if queued.entry.key == UPGRADE:  # the watches do report these stories, if they are recent enough
@@ -113,6 +116,12 @@ class QueueRetagger:
             queue_people_changes(self._index, self._config, now)
             with suppress(AttributeError):  # it may not have been created yet
                 del self._reanalyser  # its next use creates one that has the new people
+
+    def _mute_gained_topics(self, stories: Sequence[Story]) -> None:
+        """Keep watches from reporting the topics of an upgrade, where a change of people reaches a story first."""
+        for story in stories:
+            if topics := find_gained_topics(story):
+                mute_new_matches(self._index, self._config, story, topics)
 
     def _remove_placeholder_dates(self) -> None:
         """Write the stories again that an earlier release indexed under a date such as the year 1.

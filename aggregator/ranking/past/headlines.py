@@ -12,7 +12,7 @@ from aggregator.ranking.past.filler import is_filler
 from aggregator.ranking.past.outcomes import judge_aftermath
 from aggregator.ranking.past.reading import find_events, read_ends
 from aggregator.ranking.people import prefer_naming
-from aggregator.ranking.weight import count_outlets, is_major_news
+from aggregator.ranking.weight import count_outlets, is_major_in_english
 from aggregator.ranking.wording import has_wording
 
 PEAK = timedelta(hours=24)
@@ -52,4 +52,4 @@ def find_main_headlines(
 
 
 def _choose_among(stories: Sequence[Story]) -> Story:
-    return choose_headline([story for story in stories if is_major_news(story)] or stories)
+    return choose_headline([story for story in stories if is_major_in_english(story)] or stories)

@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
+from aggregator.happenings.detect import with_english_topics
 from aggregator.index.base import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Node, all_of
@@ -86,6 +87,7 @@ def _repeats(story: Story, other: Story) -> bool:
     """One piece of news is often split into two events."""
     if abs(story.time - other.time) >= SAME_NEWS:
         return False
+    story, other = with_english_topics(story), with_english_topics(other)
     adds_major_topic = MAJOR_HAPPENINGS.intersection(story.happenings).difference(other.happenings)
     if adds_major_topic and is_major_news(story):
         return False
