@@ -9,7 +9,7 @@ from aggregator.dedupe import duplicates
 from aggregator.dedupe.duplicates import DuplicateFinder
 from aggregator.model import Notice
 from tests.support.backends import put_and_group
-from tests.support.follow_ups import BACKGROUND, HOSPITAL, make_report
+from tests.support.follow_ups import BACKGROUND, HOSPITAL, make_report, take_down
 from tests.support.stories import make_clusterable_story, make_story, unique_body
 
 
@@ -59,3 +59,9 @@ def test_a_copy_in_lower_case_is_as_likely_as_any_other():
     probability = duplicate_probability(text, text, 1.0)
     assert 0.99 < probability <= 1
     assert duplicate_probability(text, ShingledText(BACKGROUND.lower()), 1.0) == probability
+
+
+def test_an_upgrade_frees_the_copy_of_an_original_that_is_gone(index):
+    put_and_group(index, [make_report(HOSPITAL)])
+    (original,) = put_and_group(index, [take_down(make_report(HOSPITAL), 3)])
+    assert duplicates.is_false_duplicate(make_report(HOSPITAL, 1, "port"), original)

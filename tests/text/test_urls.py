@@ -305,3 +305,7 @@ def test_a_home_page_has_nothing_after_its_host(path, expected):
 
 def test_a_host_is_the_same_however_its_accents_are_encoded():
     assert canonical("https://fara\u0301ndula.example/a") == canonical("https://far\u00e1ndula.example/a")
+
+
+def test_a_question_mark_in_a_parameter_stays_unescaped():
+    assert canonical("https://news.example/a?who?=she?") == "https://news.example/a?who?=she?"

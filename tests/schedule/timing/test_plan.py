@@ -279,3 +279,11 @@ def test_retagging_that_was_interrupted_is_due_again(config, index, clock, monke
     monkeypatch.setattr("aggregator.schedule.timing.plan.next_retag_time", lambda *_: NOON)
     JobHistory(index).record_start("retag", NOON, "somebody", 1)
     assert list_due_jobs(Plan(config, {}), index, clock) == ["retag"]
+
+
+def test_a_cached_plan_is_not_loaded_again_a_second_later(config, monkeypatch):
+    current_plan = cache_plan(lambda: Plan(config, {}))
+    monkeypatch.setattr("time.monotonic", lambda: 0.0)
+    first = current_plan()
+    monkeypatch.setattr("time.monotonic", lambda: 1.0)
+    assert current_plan() is first
