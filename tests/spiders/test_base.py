@@ -24,8 +24,6 @@ from tests.support.invented_events import make_events
 from tests.support.mock_site import MockResponse, MockSite
 from tests.support.reactor_process import start_reactor_process
 
-pytestmark = pytest.mark.main_job
-
 NOW = datetime.now(UTC)  # the crawls use the real clock, so comparisons allow for a large margin
 HOUR = timedelta(hours=1)
 
@@ -44,6 +42,7 @@ def make_due(runner: CrawlRunner, *urls: str) -> None:
     )
 
 
+@pytest.mark.main_job
 def test_stories_linked_from_a_feed_reach_the_pipeline(runner: CrawlRunner, site: MockSite) -> None:
     feed = site.add_feed("/feed", "/story/1", "/story/2?utm_source=rss#top")
     result = runner.crawl({"feeds": (feed,)}, [site.address])
@@ -78,6 +77,7 @@ def test_an_immediate_second_crawl_requests_no_stories(runner: CrawlRunner, site
     assert site_status(result.counts) == "works"
 
 
+@pytest.mark.main_job
 def test_only_the_new_story_of_a_changed_feed_is_fetched(runner: CrawlRunner, site: MockSite) -> None:
     spec = {"feeds": (site.add_feed("/feed", "/story/1", "/story/2"),)}
     runner.crawl(spec, [site.address])
@@ -89,6 +89,7 @@ def test_only_the_new_story_of_a_changed_feed_is_fetched(runner: CrawlRunner, si
     assert result.counts.fetched == 1
 
 
+@pytest.mark.main_job
 def test_a_due_story_is_requested_conditionally_and_counted_as_unchanged(runner: CrawlRunner, site: MockSite) -> None:
     spec = {"feeds": (site.add_feed("/feed", "/story/1"),)}
     runner.crawl(spec, [site.address])
@@ -113,6 +114,7 @@ def test_a_due_story_that_changed_reaches_the_pipeline_again(runner: CrawlRunner
     assert b"came back" in page.body
 
 
+@pytest.mark.main_job
 def test_a_due_story_is_rechecked_after_it_left_the_feed(runner: CrawlRunner, site: MockSite) -> None:
     spec = {"feeds": (site.add_feed("/feed", "/story/1"),)}
     runner.crawl(spec, [site.address])
@@ -124,6 +126,7 @@ def test_a_due_story_is_rechecked_after_it_left_the_feed(runner: CrawlRunner, si
     assert result.counts.fetched == 2
 
 
+@pytest.mark.main_job
 def test_a_story_is_requested_at_its_listed_url_and_logged_under_its_canonical_url(
     runner: CrawlRunner, site: MockSite
 ) -> None:
@@ -133,6 +136,7 @@ def test_a_story_is_requested_at_its_listed_url_and_logged_under_its_canonical_u
     assert get_record(runner, site.url("/story/1?a=1&b=2")).address == site.url("/story/1/?b=2&a=1")
 
 
+@pytest.mark.main_job
 def test_a_page_is_marked_dead_after_the_second_410(runner: CrawlRunner, site: MockSite) -> None:
     site.responses["/story/1"] = MockResponse(b"gone", 410)
     spec = {"feeds": (site.add_feed("/feed", "/story/1"),)}
@@ -179,6 +183,7 @@ def test_a_removed_story_is_rechecked_unconditionally(runner: CrawlRunner, site:
     assert get_record(runner, url).failures == 0
 
 
+@pytest.mark.main_job
 def test_a_failed_page_is_counted_and_scheduled_for_a_retry(runner: CrawlRunner, site: MockSite) -> None:
     site.responses["/story/1"] = MockResponse(b"no", 400)
     result = runner.crawl({"feeds": (site.add_feed("/feed", "/story/1", "/story/2"),)}, [site.address])
@@ -190,6 +195,7 @@ def test_a_failed_page_is_counted_and_scheduled_for_a_retry(runner: CrawlRunner,
     assert record.next_due > NOW
 
 
+@pytest.mark.main_job
 def test_the_newest_stories_come_first_and_the_rest_is_left_for_the_next_crawl(
     runner: CrawlRunner, site: MockSite
 ) -> None:
@@ -213,6 +219,7 @@ def test_the_newest_stories_come_first_and_the_rest_is_left_for_the_next_crawl(
     assert requested == ["/story/1", "/story/2", "/story/3", "/story/4"]
 
 
+@pytest.mark.main_job
 def test_a_sitemap_lastmod_is_not_used_as_the_publication_date(runner: CrawlRunner, site: MockSite) -> None:
     entry = f"<url><loc>{site.url(site.add_story('/story/1'))}</loc><lastmod>{NOW.isoformat()}</lastmod></url>"
     site.put("/map.xml", f'<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">{entry}</urlset>')
@@ -220,12 +227,14 @@ def test_a_sitemap_lastmod_is_not_used_as_the_publication_date(runner: CrawlRunn
     assert get_record(runner, site.url("/story/1")).listed is None
 
 
+@pytest.mark.main_job
 def test_a_story_older_than_the_age_limit_is_skipped(runner: CrawlRunner, site: MockSite) -> None:
     old = (NOW - timedelta(days=40)).isoformat()
     site.put("/feed", f'{{"items": [{{"url": "{site.add_story("/story/1")}", "date_published": "{old}"}}]}}')
     assert runner.crawl({"feeds": (site.url("/feed"),)}, [site.address]).counts.discovered == 0
 
 
+@pytest.mark.main_job
 def test_a_story_of_another_site_is_neither_followed_nor_counted(runner: CrawlRunner, site: MockSite) -> None:
     with MockSite() as other_site:
         other_site.add_story("/story/1")
@@ -263,6 +272,7 @@ def test_a_feed_may_be_on_another_host_than_its_stories(runner: CrawlRunner, sit
         assert runner.crawl(spec, [site.address, other_site.address]).paths == ["/story/1"]
 
 
+@pytest.mark.main_job
 def test_a_redirect_to_another_site_is_a_failure(runner: CrawlRunner, site: MockSite) -> None:
     with MockSite() as other_site:
         other_site.add_story("/story/1", " ".join(make_events(random.Random(1))[0].make_paragraphs(random.Random(1))))
@@ -306,6 +316,7 @@ def test_a_dead_page_is_retried_once_a_day_while_a_feed_lists_it(runner: CrawlRu
     assert site.statuses("/story/1") == [404]
 
 
+@pytest.mark.main_job
 def test_failures_are_not_recorded_for_pages_while_the_whole_site_is_down(runner: CrawlRunner, site: MockSite) -> None:
     with MockSite() as offline_site:
         spec = {"feeds": (offline_site.url("/feed"),)}
@@ -347,6 +358,7 @@ def test_failures_are_not_recorded_for_pages_while_their_host_is_skipped(runner:
     assert [(record.failures, record.checked) for record in records] == [(0, None), (0, None)]
 
 
+@pytest.mark.main_job
 def test_only_the_sections_allowed_and_not_denied_are_followed(runner: CrawlRunner, site: MockSite) -> None:
     links = ("/showbiz/story-1", "/sport/story-2", "/showbiz/quiz-3", "/showbiz/other")
     spec = {
@@ -358,6 +370,7 @@ def test_only_the_sections_allowed_and_not_denied_are_followed(runner: CrawlRunn
     assert runner.crawl(spec, [site.address]).paths == ["/showbiz/story-1"]
 
 
+@pytest.mark.main_job
 def test_an_unavailable_index_stops_the_crawl_with_an_error(runner: CrawlRunner, site: MockSite) -> None:
     spec = {"feeds": (site.add_feed("/feed", "/story/1"),)}
     result = runner.crawl(spec | {"start": _start_with_failing_index}, [site.address])
@@ -409,6 +422,7 @@ def test_accept_language_is_the_language_of_the_site() -> None:
     assert settings["DEFAULT_REQUEST_HEADERS"]["Accept-Language"] == "fr"
 
 
+@pytest.mark.main_job
 def test_the_stories_of_the_last_weeks_are_requested_newest_first(runner: CrawlRunner, site: MockSite) -> None:
     dates = {site.add_story(f"/story/{days}"): (NOW - timedelta(days=days)).isoformat() for days in range(1, 13)}
     entries = "".join(f"<url><loc>{site.url(path)}</loc><lastmod>{at}</lastmod></url>" for path, at in dates.items())

@@ -31,7 +31,6 @@ def crawl_stories(runner: CrawlRunner, site: MockSite, hour: int) -> list[Story]
         return [*index.scan(Everything())]
 
 
-@pytest.mark.main_job
 def test_each_new_headline_in_a_feed_causes_one_fetch(runner: CrawlRunner, site: MockSite) -> None:
     path = site.add_story("/story/1")
     fetches = []
@@ -60,7 +59,6 @@ def test_catching_up_continues_after_an_older_page_was_busy(runner: CrawlRunner,
     assert set(paths) == {post.path for post in posts}
 
 
-@pytest.mark.main_job
 def test_an_entry_with_an_old_date_is_fetched_only_if_it_is_new(runner: CrawlRunner, site: MockSite) -> None:
     old, recent, misdated = Post(0, NOW - 3000 * HOUR), Post(1, NOW), Post(2, NOW - 2000 * HOUR)
     spec = {"feeds": (publish(site, "/feed", [old, recent]),)}
@@ -93,7 +91,6 @@ def test_a_story_whose_second_page_is_sometimes_busy_has_no_edit(runner: CrawlRu
 
 
 @pytest.mark.parametrize(("asked_h", "obeyed_h"), [(6, 6), (9000, 24)])
-@pytest.mark.main_job
 def test_later_crawls_obey_retry_after(runner: CrawlRunner, site: MockSite, asked_h: int, obeyed_h: int) -> None:
     spec = {"feeds": (site.url("/feed"),)}
     site.responses["/feed"] = MockResponse(b"wait", 429, {"Retry-After": str(asked_h * 3600)})
@@ -117,7 +114,6 @@ def serve_only(site: MockSite, path: str, post: Post, title: str = "") -> None:
     add_rss_feed(site, "/feed", post.to_feed_item(site.url(path)).replace(post.title, title or post.title))
 
 
-@pytest.mark.main_job
 def test_a_post_that_is_rewritten_at_a_new_url_after_its_last_recheck_stays_one(
     runner: CrawlRunner, site: MockSite
 ) -> None:

@@ -45,7 +45,6 @@ def test_the_main_feed_does_not_replace_the_feed_of_an_unknown_section(runner: C
     assert result.counts.is_failed
 
 
-@pytest.mark.main_job
 def test_a_replacement_is_limited_to_the_folders_of_the_failed_feed(runner: CrawlRunner, site: MockSite) -> None:
     old, new = Post(0, NOW, "stars"), Post(1, NOW + DAY, "stars")
     spec = {"feeds": (publish(site, FEED, [old]),)}
@@ -56,7 +55,6 @@ def test_a_replacement_is_limited_to_the_folders_of_the_failed_feed(runner: Craw
     assert set(runner.crawl(spec, [site.address], at=NOW + 2 * DAY).paths) - {old.path} == {new.path}
 
 
-@pytest.mark.main_job
 def test_a_feed_that_starts_redirecting_to_the_main_feed_is_limited_to_its_folders(
     runner: CrawlRunner, site: MockSite
 ) -> None:

@@ -11,8 +11,6 @@ from aggregator.spiders.discovery.state import DiscoveryState
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_site import MockResponse, MockSite
 
-pytestmark = pytest.mark.main_job
-
 NOW = datetime.now(UTC)
 
 
@@ -72,6 +70,7 @@ def test_the_default_feed_url_is_tried_if_the_home_page_is_blocked(runner: Crawl
     assert runner.crawl({"home": site.url("/")}, [site.address]).paths == ["/story/1"]
 
 
+@pytest.mark.main_job
 def test_a_site_with_only_a_home_url_finds_its_news_sitemap_in_robots_txt(runner: CrawlRunner, site: MockSite) -> None:
     site.put("/robots.txt", f"Sitemap: {site.url('/pages.xml')}\nSitemap: {site.url('/news-map.xml')}")
     add_sitemap(site, "/news-map.xml", "/story/1")
@@ -96,6 +95,7 @@ def test_discovery_runs_at_most_once_a_day(runner: CrawlRunner, site: MockSite) 
     assert len(site.statuses("/")) == request_count + 1
 
 
+@pytest.mark.main_job
 def test_a_gap_in_a_feed_is_filled_from_the_sitemap(runner: CrawlRunner, site: MockSite) -> None:
     spec = {"feeds": (site.add_feed("/feed", "/story/1", "/story/2"),)}
     first = runner.crawl(spec, [site.address])
@@ -153,12 +153,14 @@ def test_no_other_source_is_sought_while_one_feed_works(runner: CrawlRunner, sit
     assert site.statuses("/") == []
 
 
+@pytest.mark.main_job
 def test_the_urls_that_are_only_tried_do_not_count_as_failed_sources(runner: CrawlRunner, site: MockSite) -> None:
     result = runner.crawl({"feeds": (site.url("/gone"),)}, [site.address])
     assert site.statuses("/") == [404]
     assert dict(result.counts.discovery_failed) == {"http 404": 1}
 
 
+@pytest.mark.main_job
 def test_a_feed_of_the_same_section_is_tried_before_that_of_the_whole_site(runner: CrawlRunner, site: MockSite) -> None:
     feeds = site.add_feed("/feed", "/showbiz/story/1"), site.add_feed("/showbiz/feed", "/story/2")
     site.put("/", "".join(f'<link rel="alternate" type="application/rss+xml" href="{feed}">' for feed in feeds))

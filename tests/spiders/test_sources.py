@@ -14,7 +14,6 @@ from tests.support.hostile_server import HostileServer
 from tests.support.mock_site import MockResponse, MockSite
 
 
-@pytest.mark.main_job
 def test_a_failing_feed_is_counted_and_does_not_stop_the_next(runner: CrawlRunner, site: MockSite) -> None:
     feeds = (site.url("/missing"), site.add_feed("/feed", "/story/1"), site.url("/page"), "http://[broken/feed")
     site.put("/page", "<html><body>No feed</body></html>")
@@ -111,7 +110,6 @@ def test_a_sitemap_loop_is_not_followed_forever(runner: CrawlRunner) -> None:
         assert 1 <= server.hits("/sitemap/loop.xml") <= 10
 
 
-@pytest.mark.main_job
 def test_tag_author_and_category_sitemaps_are_skipped(runner: CrawlRunner, site: MockSite) -> None:
     names = ("post_tag-sitemap.xml", "author-sitemap.xml", "category-sitemap2.xml", "post-sitemap.xml")
     children = "".join(f"<sitemap><loc>{site.url(f'/{name}')}</loc></sitemap>" for name in names)
@@ -135,7 +133,6 @@ def test_only_both_ends_of_a_long_undated_index_are_requested(runner: CrawlRunne
     assert len(requested_paths) <= 12
 
 
-@pytest.mark.main_job
 def test_the_children_of_an_unchanged_index_are_requested_again(runner: CrawlRunner, site: MockSite) -> None:
     site.put("/index.xml", f"<sitemapindex><sitemap><loc>{site.url('/map.xml')}</loc></sitemap></sitemapindex>")
     for n in (1, 2):

@@ -22,6 +22,7 @@ from aggregator.errors import AggregatorError
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
 from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline import site_details
 from aggregator.pipeline.run import Run
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, Stage
@@ -126,6 +127,7 @@ def _crawl(
     spider = spec if isinstance(spec, type) else type("Site", (NewsSpider,), {"name": "site", **spec})
     clock = time_machine.travel(at) if at else nullcontext()
     CollectPages.pages = []
+    site_details.START_WAIT_S = 0  # there is no other site to wait for
     with capture_warnings() as warnings, clock, Run(Config.load(values)) as run:
         crawl = asyncio.wait_for(AsyncCrawlerRunner(dict(values)).crawl(spider, **arguments), WAIT_LIMIT_S)
         asyncio.get_event_loop().run_until_complete(crawl)
