@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
+from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.grammar import Headline, strip_background
 from aggregator.happenings.news import happening_mentions, own_happenings, title_mentions
 from aggregator.happenings.patterns import section_pattern
@@ -58,6 +59,7 @@ def _find_first_statements(story: Story, earlier: Sequence[Story]) -> list[Happe
     stated = _stated_happenings(story)
     if not stated:
         return []
+    earlier = list(map(with_english_topics, earlier))
     if any(_reports_same_relative(story, other) for other in earlier):
         stated = [mention for mention in stated if mention.kind != "death"]
     known = [mention for other in earlier for mention in _known_happenings(other)]

@@ -91,3 +91,22 @@ def test_a_topic_that_an_old_story_gains_with_a_change_of_people_is_no_news(subs
         QueueRetagger(subscriber.index, subscriber.config).run_batch(NOON + DAY)
     assert "arrest" in subscriber.index.get([GERMAN.id])[0].happenings
     assert subscriber.check(NOON + DAY + MINUTE).told == 0
+
+
+@pytest.mark.parametrize(
+    ("language", "title"),
+    [
+        ("de", "Familie dementiert: Odalys lebt"),
+        ("en", "Odalys is alive, family denies death hoax"),
+        ("en", "Odalys dies at 81"),
+    ],
+)
+def test_a_german_death_gives_way_to_a_stored_denial_or_english_report(
+    subscriber: Subscriber, language: str, title: str
+) -> None:
+    subscriber.watch(query="happening:death")
+    death = make_outlet_story("kai", title="Odalys ist tot", language="de")
+    later = [make_outlet_story(site, NOON + MINUTE, title=title, language=language) for site in ("mole", "quay")]
+    store_as_event(subscriber.index, *map(tag_and_label, (death, *later)))
+    subscriber.check(NOON + HOUR)
+    assert subscriber.titles() == [[title]]

@@ -75,3 +75,11 @@ def test_a_paragraph_with_two_pull_quotes_is_no_lump():
     paragraph = f"Her former agent falsely claimed: {PARAGRAPHS[0]} {PARAGRAPHS[2]}"
     quotes = f"<blockquote><p>{PARAGRAPHS[0]}</p></blockquote><blockquote>{PARAGRAPHS[2]}</blockquote>"
     assert extract_story(make_article(f"<p>{paragraph}</p>{quotes}")).body == paragraph
+
+
+def test_teasers_of_two_paragraphs_are_not_the_story():
+    excerpt = "<p>The actor has painted ladder number {0} in green.</p><p>His neighbour, who owns {0} boats, {1}.</p>"
+    reply = "did not like that colour at all and has written a long letter to the council"
+    teasers = "".join(f"<h3><a href='/{n}'>Ladder {n}</a></h3>{excerpt.format(n, reply)}" for n in range(5))
+    content = f"<article><h1>{TITLE}</h1><p>{PARAGRAPHS[0]}</p><div class='related'>{teasers}</div></article>"
+    assert read_paragraphs(content, ()) == PARAGRAPHS[:1]
