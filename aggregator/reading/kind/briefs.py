@@ -11,7 +11,7 @@ from aggregator.reading.markup.blocks import UNSPACED_LETTER, count_words
 from aggregator.reading.page import Reading
 
 # A link such as "Read on" may follow the ellipsis.
-ELLIPSIS_AT_END = re.compile(r"(?:\. ?\. ?\.|…)\W{0,5}(?:(?:\w+[ »›→>\]]{0,3}){0,3}+|(?:Read|Continue)\b.{0,200})$")
+ELLIPSIS_AT_END = re.compile(r"(?:\. ?\. ?\.|…)\W{0,5}(?:(?:\w++[ »›→>\]]{0,3}){0,3}|(?:Read|Continue)\b.{0,200})$")
 STEM_LETTERS = 5
 MIN_HEADLINE_WORDS = 3  # "About us" is no headline
 MAX_SERVICE_TITLE_WORDS = 4  # as in "About the Harbour Lantern"
