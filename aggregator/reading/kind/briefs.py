@@ -22,6 +22,8 @@ def find_doubt(reading: Reading, text: str) -> str:
     story, entry = reading.story, reading.page.headline
     if reading.structured.is_free is False:
         return "it is not free"
+    if "listing type" in non_story_markers(reading):
+        return "its metadata calls it a listing"
     if ELLIPSIS_AT_END.search(story.body):
         return "its text ends in an ellipsis"
     if entry and count_words(" ".join(text.split())) < count_words(plain_text(entry.summary)):

@@ -83,3 +83,10 @@ def test_teasers_of_two_paragraphs_are_not_the_story():
     teasers = "".join(f"<h3><a href='/{n}'>Ladder {n}</a></h3>{excerpt.format(n, reply)}" for n in range(5))
     content = f"<article><h1>{TITLE}</h1><p>{PARAGRAPHS[0]}</p><div class='related'>{teasers}</div></article>"
     assert read_paragraphs(content, ()) == PARAGRAPHS[:1]
+
+
+def test_teasers_do_not_replace_a_short_story_whose_box_is_named_like_boilerplate():
+    excerpt = "The actor has painted ladder number {} in green, and his neighbour did not like that colour at all."
+    teasers = "".join(f"<div><h3><a href='/{n}'>Ladder {n}</a></h3><p>{excerpt.format(n)}</p></div>" for n in range(16))
+    columns = f"<div class='has-fixed-share'>{as_markup(PARAGRAPHS[:3])}</div><div>{teasers}</div>"
+    assert read_paragraphs(f"<h1>{TITLE}</h1><div class='has-sidebar'>{columns}</div>", ())[:3] == PARAGRAPHS[:3]

@@ -8,7 +8,7 @@ from itertools import permutations
 import pytest
 
 from aggregator.config import Config
-from aggregator.drops import Drop, NoText, Video
+from aggregator.drops import Drop, Listing, NoText, Video
 from aggregator.model import HEADLINE, Headline
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.revisions.merge import merge_story
@@ -53,6 +53,12 @@ def test_the_caption_of_a_video_is_no_brief():
     with pytest.raises(Video):
         read(extra="<video></video>")
     assert read(extra="<aside><video></video></aside>").body == BRIEF
+
+
+def test_the_dated_introduction_of_a_listing_is_no_brief():
+    types = '<script type="application/ld+json">{"@type": ["Article", "CollectionPage"]}</script>'
+    with pytest.raises(Listing):
+        read(extra=types, listed=FETCHED)
 
 
 @pytest.mark.parametrize("title", ["About the Lantern", "The Lantern"])
