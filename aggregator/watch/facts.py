@@ -14,10 +14,7 @@ from aggregator.clusters.words import all_stems
 from aggregator.digest.changes import StoryChange, story_changes
 from aggregator.digest.quotes import CreditedQuote, quote_story
 from aggregator.digest.sections import display_title
-from aggregator.happenings.detect import (
-    detect_in_language,
-    with_english_topics,
-)
+from aggregator.happenings.detect import detect_in_language, with_english_topics
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
 from aggregator.ranking.developments import is_reversal, reverses

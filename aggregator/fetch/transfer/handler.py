@@ -105,7 +105,7 @@ class Handler(BaseDownloadHandler):
             await session.close()
 
     def _session(self, *, is_exempt: bool) -> aiohttp.ClientSession:
-        """is_exempt: for ALLOWED_PRIVATE_HOSTS."""
+        """Return the session for the hosts in ALLOWED_PRIVATE_HOSTS, or else that for all other hosts."""
         if is_exempt not in self._sessions:
             connector, proxy = choose_connection(
                 self._proxy, is_exempt=is_exempt, verify_certificates=self._verify_certificates
