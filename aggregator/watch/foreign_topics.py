@@ -1,29 +1,48 @@
 """Chooses the stories for a watch of a topic, if headlines in other languages than English have that topic."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 from aggregator.happenings.detect import headline_language, with_english_topics
 from aggregator.happenings.patterns import language_pattern
+from aggregator.index import Index
 from aggregator.model import Story
-from aggregator.query.nodes import Node, wanted_values
-from aggregator.ranking.developments import is_denial, is_reversal
+from aggregator.query.nodes import (
+    And,
+    Best,
+    Constant,
+    Everything,
+    Exact,
+    Node,
+    Not,
+    Or,
+    Preferring,
+    Weighted,
+    all_of,
+    match_ids,
+    wanted_values,
+)
+from aggregator.ranking.developments import is_denial
+from aggregator.ranking.grave_reversals import find_survivors
+from aggregator.ranking.wording import has_wording
 
 
-def choose_candidates(matches: Sequence[Story], relevant: Iterable[Story], query: Node) -> Sequence[Story]:
+def choose_candidates(
+    index: Index, matches: Sequence[Story], relevant: Iterable[Story], query: Node
+) -> Sequence[Story]:
     """Return the stories among which an event's first alert chooses its headline.
 
-    An English report is preferred, because we notice when it is taken back. Without one, the later headlines that
-    doubt the news compete too, although they may lack the topic. relevant: the stories that concern the watch.
+    We don't notice when a report in another language is taken back. So a story that matches only by such a topic gives
+    way to any other match, and to a later denial, which may lack the topic. relevant: the stories for this watch.
     """
-    topics = set(wanted_values(query, "happening"))
-    with_topic = [story for story in matches if topics.intersection(story.happenings)]
-    foreign = [story for story in with_topic if topics.isdisjoint(with_english_topics(story).happenings)]
-    if not foreign:
+    foreign_ids = _find_foreign_matches(index, matches, query)
+    if not foreign_ids:
         return matches
-    if len(foreign) < len(with_topic):
-        return [story for story in matches if story not in foreign]
+    if others := [story for story in matches if story.id not in foreign_ids]:
+        return others
     last_time = max(story.time for story in matches)
-    return [*matches, *(story for story in relevant if story.time > last_time and _casts_doubt(story))]
+    denials = [story for story in relevant if story.time >= last_time and _denies(story)]
+    return denials or matches
 
 
 def find_first_in_english(matches: Sequence[Story], known: Sequence[Story], query: Node) -> list[Story]:
@@ -33,8 +52,31 @@ def find_first_in_english(matches: Sequence[Story], known: Sequence[Story], quer
     return [story for story in matches if topics.intersection(with_english_topics(story).happenings)]
 
 
-def _casts_doubt(story: Story) -> bool:
+def _find_foreign_matches(index: Index, matches: Sequence[Story], query: Node) -> set[str]:
+    """Return the ids of the stories that match only by a topic which their headline doesn't name in English."""
+    topics = set(wanted_values(query, "happening"))
+    with_topic = [story for story in matches if topics.intersection(story.happenings)]
+    ids = {story.id for story in with_topic if topics.isdisjoint(with_english_topics(story).happenings)}
+    if not ids:
+        return ids
+    other_matches = index.scan_fields(all_of(_without_topics(query), match_ids(sorted(ids))), ["id"])
+    return ids - {fields["id"] for fields in other_matches}
+
+
+def _without_topics(node: Node) -> Node:
+    """Return a query in which the wanted topics match nothing."""
+    match node:
+        case Exact("happening"):
+            return Not(Everything())
+        case And(parts) | Or(parts) | Best(parts):
+            return replace(node, parts=tuple(map(_without_topics, parts)))
+        case Weighted(part) | Constant(part) | Preferring(part):
+            return replace(node, part=_without_topics(part))
+    return node
+
+
+def _denies(story: Story) -> bool:
     language = headline_language(story.title, story.language, story.body)
     if language == "en":
-        return is_denial(story) or is_reversal(story.title)
-    return language_pattern(language, "doubt").search(story.title.lower()) is not None
+        return is_denial(story) or has_wording(story.title, "denial") or bool(find_survivors(story))
+    return language_pattern(language, "denial").search(story.title.lower()) is not None
