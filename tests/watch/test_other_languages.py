@@ -1,13 +1,17 @@
 """The topics of headlines that are not English serve watches, but make no alert urgent."""
 
 import asyncio
+from contextlib import closing
 from dataclasses import replace
+from pathlib import Path
 from unittest.mock import Mock, patch
 
 import pytest
 import time_machine
 
-from aggregator.index.retag_queue import RetagTask, add_task
+from aggregator.index import open_index
+from aggregator.index.embedded.maintenance import EmbeddedMaintenance
+from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Page
 from aggregator.pipeline.edit_check import EditChecker
 from aggregator.pipeline.item import Item
@@ -69,28 +73,53 @@ def test_a_watch_of_a_topic_gets_one_english_headline_after_a_german_one(
     assert subscriber.titles() == [[german], [english]]
 
 
+@pytest.mark.parametrize("title", [GERMAN.title, f"{GERMAN.title}!"])
 @pytest.mark.parametrize(("query", "count"), [("happening:arrest", 0), ("happening:arrest OR Hafen", 1)])
 def test_a_topic_that_an_old_story_gains_in_a_recheck_is_no_news(
-    subscriber: Subscriber, query: str, count: int
+    subscriber: Subscriber, query: str, count: int, title: str
 ) -> None:
     subscriber.watch(query=query)
     store_without_topics(subscriber)
     page = Page(GERMAN.url, b"", GERMAN.site, NOON + DAY)
-    item = replace(Item.of(page), story=replace(GERMAN, fetched=page.fetched))
+    item = replace(Item.of(page), story=replace(GERMAN, fetched=page.fetched, title=title))
     checker = EditChecker(subscriber.index, Mock(), subscriber.folder, subscriber.config)
     with time_machine.travel(page.fetched):
         subscriber.index.put([asyncio.run(checker.check(item))])
     assert subscriber.check(NOON + DAY + MINUTE).told == count
 
 
-def test_a_topic_that_an_old_story_gains_with_a_change_of_people_is_no_news(subscriber: Subscriber) -> None:
+@pytest.mark.parametrize("key", ["odalys", UPGRADE])
+def test_a_topic_that_an_old_story_gains_in_retagging_is_no_news_even_after_an_edit(
+    subscriber: Subscriber, key: str
+) -> None:
     subscriber.watch(query="happening:arrest")
     store_without_topics(subscriber)
-    add_task(subscriber.index, "odalys", RetagTask(names=("Odalys",)))
+    add_task(subscriber.index, key, RetagTask(names=("Odalys",)))
     with time_machine.travel(NOON + DAY):
         QueueRetagger(subscriber.index, subscriber.config).run_batch(NOON + DAY)
     assert "arrest" in subscriber.index.get([GERMAN.id])[0].happenings
     assert subscriber.check(NOON + DAY + MINUTE).told == 0
+    edited = replace(GERMAN, fetched=NOON + DAY + HOUR, body=f"{GERMAN.body} Es regnete.", text_hash="edited")
+    subscriber.index.put([edited])
+    assert subscriber.check(NOON + DAY + 2 * HOUR).told == 0
+
+
+def test_a_rebuild_leaves_the_new_topics_to_the_job_that_mutes_them(tmp_path: Path) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        store_without_topics(Mock(index=index))
+        EmbeddedMaintenance(tmp_path).rebuild_fulltext(lambda message: None)
+        assert index.get([GERMAN.id])[0].happenings == ()
+
+
+def send_after_german_deaths(subscriber: Subscriber, query: str, language: str, title: str) -> str:
+    """Return the headline of the only alert, after two reports of a death and a later story."""
+    subscriber.watch(query=query)
+    deaths = [make_outlet_story(site, title="Odalys ist tot", language="de") for site in ("kai", "mole")]
+    later = make_outlet_story("quay", NOON + MINUTE, title=title, language=language)
+    store_as_event(subscriber.index, *map(tag_and_label, (*deaths, later)))
+    subscriber.check(NOON + HOUR)
+    ((sent,),) = subscriber.titles()
+    return sent
 
 
 @pytest.mark.parametrize(
@@ -98,15 +127,30 @@ def test_a_topic_that_an_old_story_gains_with_a_change_of_people_is_no_news(subs
     [
         ("de", "Familie dementiert: Odalys lebt"),
         ("en", "Odalys is alive, family denies death hoax"),
+        ("en", "Odalys is not dead, manager says"),
         ("en", "Odalys dies at 81"),
     ],
 )
-def test_a_german_death_gives_way_to_a_stored_denial_or_english_report(
+def test_german_deaths_give_way_to_a_stored_denial_or_english_report(
     subscriber: Subscriber, language: str, title: str
 ) -> None:
-    subscriber.watch(query="happening:death")
-    death = make_outlet_story("kai", title="Odalys ist tot", language="de")
-    later = [make_outlet_story(site, NOON + MINUTE, title=title, language=language) for site in ("mole", "quay")]
-    store_as_event(subscriber.index, *map(tag_and_label, (death, *later)))
-    subscriber.check(NOON + HOUR)
-    assert subscriber.titles() == [[title]]
+    assert send_after_german_deaths(subscriber, "happening:death", language, title) == title
+
+
+@pytest.mark.parametrize(
+    ("query", "language", "title"),
+    [
+        ("happening:death", "de", "Odalys soll ein Boot hinterlassen haben"),
+        ("happening:death", "en", "Fans will never forget Odalys"),
+        ("happening:death OR Odalys", "en", "The ten best songs of Odalys"),
+    ],
+)
+def test_german_deaths_give_way_to_no_other_story(
+    subscriber: Subscriber, query: str, language: str, title: str
+) -> None:
+    assert send_after_german_deaths(subscriber, query, language, title) == "Odalys ist tot"
+
+
+def test_a_german_topic_does_not_displace_the_story_that_has_the_watched_words(subscriber: Subscriber) -> None:
+    title = "Odalys leaves a boat to her plumber"
+    assert send_after_german_deaths(subscriber, "happening:death OR plumber", "en", title) == title

@@ -91,6 +91,7 @@ class QueueRetagger:
         response = self._search_next_batch(queued.task)
         stories = [hit.story for hit in response.hits]
         changed = self._find_changed(stories)
+        self._mute_gained_topics(stories)
         if queued.entry.key == UPGRADE:
             # The new rules of an upgrade are no news, so the watches are kept from reporting what those rules change.
             if is_first_batch:
@@ -99,8 +100,6 @@ class QueueRetagger:
             mute_events(self._index, self._config, changed, now)
             self._restore_summaries(stories)
             self._free_false_duplicates(stories, now)
-        else:
-            self._mute_gained_topics(stories)
 
         written = self._index.retag(changed) if changed else 0
         if queued.entry.key == UPGRADE:  # the watches do report these stories, if they are recent enough
@@ -118,7 +117,7 @@ class QueueRetagger:
                 del self._reanalyser  # its next use creates one that has the new people
 
     def _mute_gained_topics(self, stories: Sequence[Story]) -> None:
-        """Keep watches from reporting the topics of an upgrade, where a change of people reaches a story first."""
+        """Keep watches from reporting the topics that an upgrade adds, even after a small edit of the story."""
         for story in stories:
             if topics := find_gained_topics(story):
                 mute_new_matches(self._index, self._config, story, topics)
