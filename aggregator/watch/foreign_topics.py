@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from aggregator.happenings.detect import headline_language, with_english_topics
+from aggregator.happenings.detect import has_english_headline, headline_language, with_english_topics
 from aggregator.happenings.patterns import language_pattern
 from aggregator.index import Index
 from aggregator.model import Story
@@ -22,9 +22,8 @@ from aggregator.query.nodes import (
     match_ids,
     wanted_values,
 )
-from aggregator.ranking.developments import is_denial
+from aggregator.ranking.developments import is_denial, is_reversal
 from aggregator.ranking.grave_reversals import find_survivors
-from aggregator.ranking.wording import has_wording
 
 
 def choose_candidates(
@@ -33,7 +32,8 @@ def choose_candidates(
     """Return the stories among which an event's first alert chooses its headline.
 
     We don't notice when a report in another language is taken back. So a story that matches only by such a topic gives
-    way to any other match, and to a later denial, which may lack the topic. relevant: the stories for this watch.
+    way to any other match, and to a later English headline which says that the person is alive. Other later doubts only
+    compete with it, because they may be about something else. relevant: the stories that concern the watch.
     """
     foreign_ids = _find_foreign_matches(index, matches, query)
     if not foreign_ids:
@@ -41,8 +41,10 @@ def choose_candidates(
     if others := [story for story in matches if story.id not in foreign_ids]:
         return others
     last_time = max(story.time for story in matches)
-    denials = [story for story in relevant if story.time >= last_time and _denies(story)]
-    return denials or matches
+    later = [story for story in relevant if story.time > last_time]
+    if survivals := [story for story in later if has_english_headline(story) and find_survivors(story)]:
+        return survivals
+    return [*matches, *filter(_casts_doubt, later)]
 
 
 def find_first_in_english(matches: Sequence[Story], known: Sequence[Story], query: Node) -> list[Story]:
@@ -75,8 +77,8 @@ def _without_topics(node: Node) -> Node:
     return node
 
 
-def _denies(story: Story) -> bool:
+def _casts_doubt(story: Story) -> bool:
     language = headline_language(story.title, story.language, story.body)
     if language == "en":
-        return is_denial(story) or has_wording(story.title, "denial") or bool(find_survivors(story))
-    return language_pattern(language, "denial").search(story.title.lower()) is not None
+        return is_denial(story) or is_reversal(story.title)
+    return language_pattern(language, "doubt").search(story.title.lower()) is not None

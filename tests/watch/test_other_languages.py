@@ -125,7 +125,6 @@ def send_after_german_deaths(subscriber: Subscriber, query: str, language: str, 
 @pytest.mark.parametrize(
     ("language", "title"),
     [
-        ("de", "Familie dementiert: Odalys lebt"),
         ("en", "Odalys is alive, family denies death hoax"),
         ("en", "Odalys is not dead, manager says"),
         ("en", "Odalys dies at 81"),
@@ -141,7 +140,9 @@ def test_german_deaths_give_way_to_a_stored_denial_or_english_report(
     ("query", "language", "title"),
     [
         ("happening:death", "de", "Odalys soll ein Boot hinterlassen haben"),
+        ("happening:death", "de", "Odalys: Ihre Musik lebt in uns weiter"),
         ("happening:death", "en", "Fans will never forget Odalys"),
+        ("happening:death", "en", "Police deny foul play in Odalys case"),
         ("happening:death OR Odalys", "en", "The ten best songs of Odalys"),
     ],
 )
@@ -149,6 +150,16 @@ def test_german_deaths_give_way_to_no_other_story(
     subscriber: Subscriber, query: str, language: str, title: str
 ) -> None:
     assert send_after_german_deaths(subscriber, query, language, title) == "Odalys ist tot"
+
+
+@pytest.mark.parametrize("title", ["Familie dementiert: Odalys lebt", "Todesgerüchte um Odalys: Es geht ihr gut"])
+def test_a_german_death_gives_way_to_several_german_denials(subscriber: Subscriber, title: str) -> None:
+    subscriber.watch(query="happening:death")
+    death = make_outlet_story("kai", title="Odalys ist tot", language="de")
+    later = [make_outlet_story(site, NOON + MINUTE, title=title, language="de") for site in ("mole", "quay")]
+    store_as_event(subscriber.index, *map(tag_and_label, (death, *later)))
+    subscriber.check(NOON + HOUR)
+    assert subscriber.titles() == [[title]]
 
 
 def test_a_german_topic_does_not_displace_the_story_that_has_the_watched_words(subscriber: Subscriber) -> None:
