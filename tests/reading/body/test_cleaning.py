@@ -30,6 +30,7 @@ from tests.support.pages import PARAGRAPHS, TITLE
         "Les også: Teo Brandt maler",
         "Advertisement",
         "Share this article",
+        "in",
         "Facebook Twitter WhatsApp",
         "Sign up for our free newsletter and never miss a story.",
         "Never miss a story — sign up for the free letter of the Harbour News, with all that stars and gulls do.",
