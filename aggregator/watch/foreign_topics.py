@@ -22,8 +22,8 @@ from aggregator.query.nodes import (
     match_ids,
     wanted_values,
 )
-from aggregator.ranking.developments import is_denial, is_reversal
-from aggregator.ranking.grave_reversals import find_survivors
+from aggregator.ranking.developments import is_denial
+from aggregator.ranking.grave_reversals import reports_survival
 
 
 def choose_candidates(
@@ -32,7 +32,7 @@ def choose_candidates(
     """Return the stories among which an event's first alert chooses its headline.
 
     We don't notice when a report in another language is taken back. So a story that matches only by such a topic gives
-    way to any other match, and to a later English headline which says that the person is alive. Other later doubts only
+    way to any other match, and to a later English headline which says that the person is alive. Other denials only
     compete with it, because they may be about something else. relevant: the stories that concern the watch.
     """
     foreign_ids = _find_foreign_matches(index, matches, query)
@@ -41,10 +41,10 @@ def choose_candidates(
     if others := [story for story in matches if story.id not in foreign_ids]:
         return others
     last_time = max(story.time for story in matches)
-    later = [story for story in relevant if story.time > last_time]
-    if survivals := [story for story in later if has_english_headline(story) and find_survivors(story)]:
+    later = [story for story in relevant if story.time >= last_time]
+    if survivals := [story for story in later if _refutes_death(story, matches)]:
         return survivals
-    return [*matches, *filter(_casts_doubt, later)]
+    return [*matches, *filter(_denies, later)]
 
 
 def find_first_in_english(matches: Sequence[Story], known: Sequence[Story], query: Node) -> list[Story]:
@@ -77,8 +77,12 @@ def _without_topics(node: Node) -> Node:
     return node
 
 
-def _casts_doubt(story: Story) -> bool:
+def _refutes_death(story: Story, reports: Iterable[Story]) -> bool:
+    return has_english_headline(story) and any(reports_survival(story, report) for report in reports)
+
+
+def _denies(story: Story) -> bool:
     language = headline_language(story.title, story.language, story.body)
     if language == "en":
-        return is_denial(story) or is_reversal(story.title)
-    return language_pattern(language, "doubt").search(story.title.lower()) is not None
+        return is_denial(story)
+    return language_pattern(language, "denial").search(story.title.lower()) is not None

@@ -12,7 +12,7 @@ import time_machine
 from aggregator.index import open_index
 from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
-from aggregator.model import Page
+from aggregator.model import Page, Story
 from aggregator.pipeline.edit_check import EditChecker
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.reprocess.retag_job import QueueRetagger
@@ -143,6 +143,7 @@ def test_german_deaths_give_way_to_a_stored_denial_or_english_report(
         ("happening:death", "de", "Odalys: Ihre Musik lebt in uns weiter"),
         ("happening:death", "en", "Fans will never forget Odalys"),
         ("happening:death", "en", "Police deny foul play in Odalys case"),
+        ("happening:death", "en", "Tavian is alive after Odalys boat crash"),
         ("happening:death OR Odalys", "en", "The ten best songs of Odalys"),
     ],
 )
@@ -152,14 +153,41 @@ def test_german_deaths_give_way_to_no_other_story(
     assert send_after_german_deaths(subscriber, query, language, title) == "Odalys ist tot"
 
 
-@pytest.mark.parametrize("title", ["Familie dementiert: Odalys lebt", "Todesgerüchte um Odalys: Es geht ihr gut"])
-def test_a_german_death_gives_way_to_several_german_denials(subscriber: Subscriber, title: str) -> None:
-    subscriber.watch(query="happening:death")
-    death = make_outlet_story("kai", title="Odalys ist tot", language="de")
-    later = [make_outlet_story(site, NOON + MINUTE, title=title, language="de") for site in ("mole", "quay")]
-    store_as_event(subscriber.index, *map(tag_and_label, (death, *later)))
+def send_after_german_report(subscriber: Subscriber, topic: str, title: str, *others: Story) -> str:
+    """Return the headline of the only alert, after one report of the topic and other stories of its event."""
+    subscriber.watch(query=f"happening:{topic}")
+    report = make_outlet_story("kai", title=title, language="de")
+    store_as_event(subscriber.index, *map(tag_and_label, (report, *others)))
     subscriber.check(NOON + HOUR)
-    assert subscriber.titles() == [[title]]
+    ((sent,),) = subscriber.titles()
+    return sent
+
+
+def test_a_german_death_gives_way_to_several_german_denials(subscriber: Subscriber) -> None:
+    title = "Familie dementiert: Odalys lebt"
+    later = [make_outlet_story(site, NOON + MINUTE, title=title, language="de") for site in ("mole", "quay")]
+    assert send_after_german_report(subscriber, "death", "Odalys ist tot", *later) == title
+
+
+@pytest.mark.parametrize(
+    ("language", "title"), [("de", "Odalys soll ein Boot hinterlassen haben"), ("en", "Fans will never forget Odalys")]
+)
+def test_a_german_death_is_not_outvoted_by_stories_that_deny_nothing(
+    subscriber: Subscriber, language: str, title: str
+) -> None:
+    later = [make_outlet_story(site, NOON + MINUTE, title=title, language=language) for site in ("mole", "quay")]
+    assert send_after_german_report(subscriber, "death", "Odalys ist tot", *later) == "Odalys ist tot"
+
+
+def test_a_german_death_gives_way_to_a_survival_of_the_same_time(subscriber: Subscriber) -> None:
+    survival = make_outlet_story("quay", title="Odalys is not dead, manager says")
+    assert send_after_german_report(subscriber, "death", "Odalys ist tot", survival) == survival.title
+
+
+def test_a_survival_does_not_replace_a_german_arrest(subscriber: Subscriber) -> None:
+    title = "Odalys am Hafen festgenommen"
+    survival = make_outlet_story("quay", NOON + MINUTE, title="Odalys is alive and well, manager says")
+    assert send_after_german_report(subscriber, "arrest", title, survival) == title
 
 
 def test_a_german_topic_does_not_displace_the_story_that_has_the_watched_words(subscriber: Subscriber) -> None:
