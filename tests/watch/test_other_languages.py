@@ -111,15 +111,21 @@ def test_a_rebuild_leaves_the_new_topics_to_the_job_that_mutes_them(tmp_path: Pa
         assert index.get([GERMAN.id])[0].happenings == ()
 
 
-def send_after_german_deaths(subscriber: Subscriber, query: str, language: str, title: str) -> str:
-    """Return the headline of the only alert, after two reports of a death and a later story."""
+def send_after_german_report(subscriber: Subscriber, query: str, title: str, *others: Story) -> str:
+    """Return the headline of the only alert, after a German report and other stories of its event."""
     subscriber.watch(query=query)
-    deaths = [make_outlet_story(site, title="Odalys ist tot", language="de") for site in ("kai", "mole")]
-    later = make_outlet_story("quay", NOON + MINUTE, title=title, language=language)
-    store_as_event(subscriber.index, *map(tag_and_label, (*deaths, later)))
+    report = make_outlet_story("kai", title=title, language="de")
+    store_as_event(subscriber.index, *map(tag_and_label, (report, *others)))
     subscriber.check(NOON + HOUR)
     ((sent,),) = subscriber.titles()
     return sent
+
+
+def send_after_german_deaths(subscriber: Subscriber, query: str, language: str, title: str) -> str:
+    """Return the headline of the only alert, after two reports of a death and a later story."""
+    second = make_outlet_story("mole", title="Odalys ist tot", language="de")
+    later = make_outlet_story("quay", NOON + MINUTE, title=title, language=language)
+    return send_after_german_report(subscriber, query, second.title, second, later)
 
 
 @pytest.mark.parametrize(
@@ -153,20 +159,10 @@ def test_german_deaths_give_way_to_no_other_story(
     assert send_after_german_deaths(subscriber, query, language, title) == "Odalys ist tot"
 
 
-def send_after_german_report(subscriber: Subscriber, topic: str, title: str, *others: Story) -> str:
-    """Return the headline of the only alert, after one report of the topic and other stories of its event."""
-    subscriber.watch(query=f"happening:{topic}")
-    report = make_outlet_story("kai", title=title, language="de")
-    store_as_event(subscriber.index, *map(tag_and_label, (report, *others)))
-    subscriber.check(NOON + HOUR)
-    ((sent,),) = subscriber.titles()
-    return sent
-
-
 def test_a_german_death_gives_way_to_several_german_denials(subscriber: Subscriber) -> None:
     title = "Familie dementiert: Odalys lebt"
     later = [make_outlet_story(site, NOON + MINUTE, title=title, language="de") for site in ("mole", "quay")]
-    assert send_after_german_report(subscriber, "death", "Odalys ist tot", *later) == title
+    assert send_after_german_report(subscriber, "happening:death", "Odalys ist tot", *later) == title
 
 
 @pytest.mark.parametrize(
@@ -176,18 +172,18 @@ def test_a_german_death_is_not_outvoted_by_stories_that_deny_nothing(
     subscriber: Subscriber, language: str, title: str
 ) -> None:
     later = [make_outlet_story(site, NOON + MINUTE, title=title, language=language) for site in ("mole", "quay")]
-    assert send_after_german_report(subscriber, "death", "Odalys ist tot", *later) == "Odalys ist tot"
+    assert send_after_german_report(subscriber, "happening:death", "Odalys ist tot", *later) == "Odalys ist tot"
 
 
 def test_a_german_death_gives_way_to_a_survival_of_the_same_time(subscriber: Subscriber) -> None:
     survival = make_outlet_story("quay", title="Odalys is not dead, manager says")
-    assert send_after_german_report(subscriber, "death", "Odalys ist tot", survival) == survival.title
+    assert send_after_german_report(subscriber, "happening:death", "Odalys ist tot", survival) == survival.title
 
 
 def test_a_survival_does_not_replace_a_german_arrest(subscriber: Subscriber) -> None:
     title = "Odalys am Hafen festgenommen"
     survival = make_outlet_story("quay", NOON + MINUTE, title="Odalys is alive and well, manager says")
-    assert send_after_german_report(subscriber, "arrest", title, survival) == title
+    assert send_after_german_report(subscriber, "happening:arrest", title, survival) == title
 
 
 def test_a_german_topic_does_not_displace_the_story_that_has_the_watched_words(subscriber: Subscriber) -> None:
