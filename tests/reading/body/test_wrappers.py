@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from aggregator.drops import NoText
 from aggregator.reading.body.lumps import remove_lump
 from aggregator.reading.markup.blocks import text_blocks
 from aggregator.reading.page import parse_html
@@ -90,3 +91,17 @@ def test_teasers_do_not_replace_a_short_story_whose_box_is_named_like_boilerplat
     teasers = "".join(f"<div><h3><a href='/{n}'>Ladder {n}</a></h3><p>{excerpt.format(n)}</p></div>" for n in range(16))
     columns = f"<div class='has-fixed-share'>{as_markup(PARAGRAPHS[:3])}</div><div>{teasers}</div>"
     assert read_paragraphs(f"<h1>{TITLE}</h1><div class='has-sidebar'>{columns}</div>", ())[:3] == PARAGRAPHS[:3]
+
+
+@pytest.mark.parametrize(("box", "rail"), [("article", RAIL), ("article", ""), ("div", RAIL), ("div", "")])
+@pytest.mark.parametrize("sidebar", ["<aside class='sidebar'>{}</aside>", "<div class='widget-area'>{}</div>"])
+def test_the_prose_of_a_sidebar_is_not_the_text_of_a_video(box, rail, sidebar):
+    about = "Our small magazine has come out of a spare room for {} years, and it takes no money from the studios."
+    widgets = f"<div><h3>About</h3>{as_markup(map(about.format, range(4)))}</div><div>{rail}</div>"
+    with pytest.raises(NoText):
+        read_paragraphs(f"<{box}><h1>{TITLE}</h1><iframe src='/v'></iframe></{box}>{sidebar.format(widgets)}", ())
+
+
+def test_a_story_in_a_layout_that_is_called_sidebar_is_kept():
+    columns = f"<div class='entry-content'>{BODY}</div><div>{RAIL}</div>"
+    assert read_paragraphs(f"<article><h1>{TITLE}</h1></article><div class='sidebar'>{columns}</div>") == PARAGRAPHS
