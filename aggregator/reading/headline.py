@@ -22,7 +22,8 @@ from aggregator.people.spelling.fold import fold
 from aggregator.reading.body.cleaning import clean_lines
 from aggregator.reading.byline.authors import parse_names
 from aggregator.reading.extract import text_hash
-from aggregator.reading.language import choose_language
+from aggregator.reading.language import STEM_LETTERS as STEM_LETTERS
+from aggregator.reading.language import choose_language, stem_words
 from aggregator.reading.markup.blocks import text_blocks
 from aggregator.reading.markup.characters import repair_characters
 from aggregator.reading.page import Note, Reading
@@ -31,7 +32,6 @@ from aggregator.text.urls import is_story_like, join_url
 # With these drops, the page may have a story that it doesn't show.
 HIDING_DROPS = (Refused, LoginWall, Consent, EmptyPage, NoText, RedirectedHome)
 LONG_WORD = re.compile(r"[^\W\d_]{4,}")
-STEM_LETTERS = 5
 MIN_HEADLINE_WORDS = 3  # to compare a headline with a page
 MAX_CHANCE_SHARE = 0.25  # of a headline's words, such as "after" and "their", may be in any text
 MAX_SUMMARY_CHARS = 2000
@@ -54,7 +54,7 @@ def lacks_headline_words(reading: Reading, headline: Headline) -> bool:
 
     Some sites serve the same text instead of each story, such as a cookie dialog in any language.
     """
-    stems = {word[:STEM_LETTERS] for word in LONG_WORD.findall(fold(headline.title).words)}
+    stems = stem_words(LONG_WORD.findall(fold(headline.title).words))
     if reading.story.published_source not in NOT_OF_THE_PAGE or len(stems) < MIN_HEADLINE_WORDS:
         return False
     text = fold(f"{reading.story.title}\n{reading.story.body}").words

@@ -1,11 +1,13 @@
 """Chooses the language of a story. Many templates declare none, or English whatever the outlet writes."""
 
 import re
+from collections.abc import Iterable
 from functools import cache
 
 from babel import Locale
 from justext import get_stoplist
 
+from aggregator.people.spelling.fold import fold
 from aggregator.people.spelling.language import guess_language
 from aggregator.people.spelling.vocabulary import load_vocabulary
 
@@ -18,6 +20,7 @@ MIN_OWN_WORDS = 3
 RIVAL_RATIO = 1.3
 MIN_GUESS_WORDS = 2
 MIN_UNCOMMON_LETTERS = 3
+STEM_LETTERS = 5
 MIN_ENGLISH_SHARE = 0.5  # of the words of a headline; the others are mostly names
 # The languages that are recognised by their frequent words.
 CODES = (
@@ -58,6 +61,11 @@ def uncommon_words(text: str, language: str | None) -> set[str]:
     """The words of a text in lower case, without the frequent ones of its language, such as "with"."""
     frequent = _frequent_words(language if language in CODES else "en")
     return {word for word in WORD.findall(text.lower()) if len(word) >= MIN_UNCOMMON_LETTERS} - frequent
+
+
+def stem_words(words: Iterable[str]) -> set[str]:
+    """Return the first letters of each word without case and accents, so that its forms match in any language."""
+    return {fold(word).words.strip()[:STEM_LETTERS] for word in words}
 
 
 def _detect_script(text: str) -> str | None:

@@ -1,6 +1,7 @@
 """Measures the edits between the texts of a story, and says of what kind each one is."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from itertools import pairwise
 
@@ -31,6 +32,16 @@ def find_edits(story: Story, revisions: Sequence[Revision]) -> Iterator[Edit]:
         yield Edit(after.number, after.fetched, _classify_edit(story, after.fetched), share, is_minor)
 
 
+def soften_edits(story: Story, revisions: Sequence[Revision]) -> Iterator[Edit]:
+    """Yield the stored edits of a story. Those that the current rules find minor or unverified are marked so."""
+    current_edits = {edit.number: edit for edit in find_edits(story, revisions)}
+    for edit in story.edits:
+        current = current_edits.get(edit.number, edit)
+        is_in_doubt = edit.kind == "silent" and current.kind == "unverified"
+        kind = current.kind if is_in_doubt else edit.kind
+        yield replace(edit, kind=kind, is_minor=edit.is_minor or current.is_minor)
+
+
 def _find_partial_changes(fetches: Sequence[Fetch], revisions: Sequence[Revision]) -> set[datetime]:
     """Return the times of the fetches that have another number of pages than the one before, or complete its text."""
     texts = {text.text_hash: text for text in revisions}
@@ -52,5 +63,8 @@ def _classify_edit(story: Story, at: datetime) -> EditKind:
                 return edit_kind
         if previous.is_unverified or previous.source != fetch.source:
             return "unverified"
-        return "updated" if story.kind == "live" else "silent"  # the entries of a live blog carry their own times
+        if story.kind == "live":  # its entries carry their own times
+            return "updated"
+        if previous.is_brief and not fetch.is_brief:  # a notice or a teaser may have stood in for the real page
+            return "unverified"
     return "silent"

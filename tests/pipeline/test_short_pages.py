@@ -11,7 +11,7 @@ BRIEF = "Mira Solano has bought a lighthouse, her manager told the Glitter Post 
 
 
 def test_a_brief_is_stored_but_replaces_no_full_text(project, site):
-    brief, full = "/story/a-short-one", "/story/a-long-one"
+    brief, full = "/story/solano-in-short", "/story/solano-at-length"
     site.put(brief, make_article(f"<p>{BRIEF}</p>"))
     site.put(full, make_article(BODY), has_validators=False)
     project.add_site("daily", feeds=(site.add_feed("/feed", brief, full),))

@@ -1,18 +1,31 @@
 """Tells a *brief* from a notice or a teaser, on a short page that doesn't declare a dated article."""
 
 import re
+from pathlib import PurePosixPath
+from urllib.parse import unquote, urlsplit
 
 from aggregator.model import NOT_OF_THE_PAGE
 from aggregator.people.spelling.fold import fold
 from aggregator.reading.jsonld import plain_text
 from aggregator.reading.kind.features import MARKERS, non_story_markers
-from aggregator.reading.language import uncommon_words
-from aggregator.reading.markup.blocks import UNSPACED_LETTER, count_words
+from aggregator.reading.language import stem_words, uncommon_words
+from aggregator.reading.markup.blocks import UNSPACED_LETTER, count_words, text_blocks
+from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Reading
 
 # A link such as "Read on" may follow the ellipsis.
 ELLIPSIS_AT_END = re.compile(r"(?:\. ?\. ?\.|…)\W{0,5}(?:(?:\w++[ »›→>\]]{0,3}){0,3}|(?:Read|Continue)\b.{0,200})$")
-STEM_LETTERS = 5
+# A request to subscribe has both of these in one paragraph. Its verb addresses the reader, unlike that of a report.
+REQUEST = re.compile(
+    r"(?:^|[.,!?:–—] |\b(?:please|you (?:must|need to)) )(?:subscribe|log ?in|sign in|become a (?:member|subscriber))\b"
+    r"|\bsubscribers only\b|\bsubscription is required\b",
+    re.I,
+)
+REST_OF_STORY = re.compile(
+    r"\b(?:(?:full|whole|rest of (?:the|this)) (?:story|article|report|post)|the rest(?! of)|"
+    r"(?:continue|keep) reading|to (?:continue|read (?:on|more|this)))\b",
+    re.I,
+)
 MIN_HEADLINE_WORDS = 3  # "About us" is no headline
 MAX_SERVICE_TITLE_WORDS = 4  # as in "About the Harbour Lantern"
 
@@ -22,6 +35,8 @@ def find_doubt(reading: Reading, text: str) -> str:
     story, entry = reading.story, reading.page.headline
     if reading.structured.is_free is False:
         return "it is not free"
+    if _asks_to_subscribe(reading):
+        return "it asks the reader to subscribe for the rest"
     if "listing type" in non_story_markers(reading):
         return "its metadata calls it a listing"
     if ELLIPSIS_AT_END.search(story.body):
@@ -31,13 +46,34 @@ def find_doubt(reading: Reading, text: str) -> str:
     shared_stems = _stems(story.title, story.language) & _stems(text, story.language)
     if not shared_stems or UNSPACED_LETTER.search(story.title):  # without spaces, there are no words to compare
         return "its text may be unrelated to its headline"
+    if _is_unrelated_to_url(reading, text):
+        return "it has no word in common with its address"
     if _may_be_about_the_site(reading):
         return "it has no date and may be about the site"
     return ""
 
 
 def _stems(text: str, language: str | None) -> set[str]:
-    return {fold(word).words.strip()[:STEM_LETTERS] for word in uncommon_words(text, language)}
+    return stem_words(uncommon_words(text, language))
+
+
+def _asks_to_subscribe(reading: Reading) -> bool:
+    """Whether the page offers the rest of its story to subscribers. Cleaning may have taken that out of the body."""
+    blocks = text_blocks(reading.body)
+    requests = (block for block in blocks if REQUEST.search(block.text) and REST_OF_STORY.search(block.text))
+    return any(block.text in reading.story.body or not is_outside_story(block.node.element) for block in requests)
+
+
+def _is_unrelated_to_url(reading: Reading, text: str) -> bool:
+    """Whether the URL ends in a headline of which the page has no word, as when it shows a notice of maintenance."""
+    story = reading.story
+    slug = PurePosixPath(unquote(urlsplit(reading.page.url).path)).stem
+    slug_words = [part for part in re.split("[-_+ ]", slug) if part.isalpha()]  # an id has digits
+    is_transliterated = slug.isascii() and not fold(story.title).words.isascii()
+    if len(slug_words) < MIN_HEADLINE_WORDS or is_transliterated:
+        return False
+    slug_stems = _stems(" ".join(slug_words), story.language)
+    return bool(slug_stems) and slug_stems.isdisjoint(_stems(f"{story.title} {text}", story.language))
 
 
 def _may_be_about_the_site(reading: Reading) -> bool:

@@ -11,7 +11,8 @@ from aggregator.config import Config
 from aggregator.drops import Drop, Listing, NoText, Video
 from aggregator.model import HEADLINE, Headline
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.revisions.merge import merge_story
+from aggregator.revisions.marks import story_marks
+from aggregator.revisions.merge import merge_story, retag
 from tests.support.pages import FETCHED, PARAGRAPHS, TITLE, URL, make_article, make_page
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
@@ -40,6 +41,8 @@ def test_a_brief_is_a_story(text):
         (f"{BRIEF} She also…", "", "fewer than 40 words of text, and its text ends in an ellipsis"),
         (f"{BRIEF} She also [...] Read on", "", "ellipsis"),
         (f"{BRIEF} She also … Continue reading {TITLE}", "", "ellipsis"),
+        (f"{BRIEF} To read the full story, please subscribe or log in.", "", "subscribe for the rest"),
+        (BRIEF, "<div class='paywall'><p>Want the rest? <a href='/join'>Subscribe</a></p></div>", "subscribe for"),
         (BRIEF, NOT_FREE, "not free"),
         (BRIEF, "<script src='/app.js'></script>", "JavaScript"),
     ],
@@ -83,3 +86,45 @@ def test_a_brief_replaces_no_full_text_in_any_order_of_merging():
 def test_a_brief_that_grows_is_kept_as_a_revision():
     story = reduce(merge_story, [read(), read(FULL, hour=1)] * 2, None)
     assert [text.body for text in (*story.revisions, story)] == [BRIEF, FULL]
+    assert [edit.kind for edit in story.edits] == ["unverified"]
+
+
+def test_an_edit_between_briefs_is_still_silent():
+    story = reduce(merge_story, [read(), read(BRIEF.replace("Thursday", "Friday"), hour=1)], None)
+    assert list(story_marks(story)) == ["silent"]
+
+
+def test_a_brief_that_grows_with_a_correction_is_corrected():
+    correction = "</p><p>Correction: An earlier version of this story misstated the day of the sale."
+    story = reduce(merge_story, [read(), read(FULL + correction, hour=1)], None)
+    assert [edit.kind for edit in story.edits] == ["corrected"]
+
+
+def test_retagging_takes_back_the_mark_that_an_earlier_release_gave_a_grown_brief():
+    story = reduce(merge_story, [read(), read(FULL, hour=1)], None)
+    accused = replace(story, edits=(replace(story.edits[0], kind="silent"),))
+    assert retag(accused, accused) == story
+
+
+@pytest.mark.parametrize("more", ["She asked fans to subscribe for the whole story.", "Subscribe to our newsletter."])
+def test_a_brief_may_mention_a_subscription(more):
+    assert read(f"{BRIEF}</p><p>{more}").body.startswith(BRIEF)
+
+
+@pytest.mark.parametrize("slug", ["teo-brandt-paints/", "teo_brandt_paints_4711.html"])
+def test_a_page_without_a_word_of_its_address_is_no_brief(slug):
+    with pytest.raises(NoText, match="no word in common with its address"):
+        read(url=f"https://lantern.example/news/{slug}", listed=FETCHED)
+
+
+@pytest.mark.parametrize(
+    "path", ["singer-loves-lighthouses", "short-news-4711", "film-music-stage/4711", "0abc1def-2fab-4cde-8bad-9fed0ace"]
+)
+def test_an_address_with_a_shared_word_or_without_a_headline_raises_no_doubt(path):
+    assert read(url=f"https://lantern.example/{path}", listed=FETCHED).body == BRIEF
+
+
+def test_an_address_in_another_script_raises_no_doubt():
+    text = "Певица Мира Солано купила старый маяк на берегу моря, сообщил вечером её менеджер нашей газете по телефону."
+    url = "https://lantern.example/news/pevitsa-kupila-mayak"
+    assert read(text, title="Мира Солано купила маяк", url=url, listed=FETCHED).body == text
