@@ -17,6 +17,7 @@ from aggregator.ranking.developments import find_development, follow_outlet
 from aggregator.ranking.headline import best_title, clarity, is_teaser
 from aggregator.ranking.member import Member as Member
 from aggregator.ranking.reversals import takes_back
+from aggregator.ranking.short_headlines import find_short_major_news
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import has_wording
 
@@ -98,6 +99,11 @@ def main_thread(threads: Iterable[str | None]) -> str | None:
 
 
 def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Member:
+    lead = _choose_by_headlines(stories, language)
+    return find_short_major_news(lead, stories, language) or lead
+
+
+def _choose_by_headlines(stories: Sequence[Member], language: str | None) -> Member:
     """Withdrawn stories, promotions, duplicates and stories about others are chosen only if there is nothing else."""
     languages = Counter(story.language for story in stories)
 

@@ -1,6 +1,6 @@
 """A story as a member of its event."""
 
-from dataclasses import KW_ONLY, dataclass
+from dataclasses import KW_ONLY, dataclass, field
 from datetime import datetime
 from typing import Self
 
@@ -23,6 +23,7 @@ class Member:
     is_follow_up: it has such a happening only as the background of something else. is_major_news: it reports one.
     happenings: those that may choose a headline. all_happenings: also those that `with_english_topics` leaves out.
     url, publisher, names: those of the story. opening, body_chars: the start and the length of its text.
+    story: all of it, for the rules that few events need.
     """
 
     id: str
@@ -51,6 +52,7 @@ class Member:
     is_major_news: bool = False
     names: tuple[UnlinkedName, ...] = ()
     all_happenings: tuple[str, ...] = ()
+    story: Story | None = field(default=None, compare=False, repr=False)
 
     @property
     def evidence(self) -> Evidence | None:
@@ -94,4 +96,5 @@ class Member:
             opening=story.body[:MAX_CHARS],
             body_chars=len(story.body),
             is_major_news=is_major_news(story),
+            story=story,
         )

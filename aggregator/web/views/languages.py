@@ -8,6 +8,7 @@ from aggregator.index import Hit
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.ranking.describe import choose_headline
+from aggregator.ranking.reader import is_foreign
 from aggregator.service.context import AppContext
 from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_stories
 from aggregator.web.views.quotations import quote_story
@@ -47,11 +48,11 @@ def _with_headline_in(context: AppContext, event: ClusterSummary, language: str)
     """A denial stays, whatever its language."""
 
     def build() -> ClusterSummary:
-        stories = [story for story in cluster_stories(context, event.id) if story.language == language]
-        stories = [story for story in stories if not story.is_withdrawn]
-        if not stories:
+        stories = [story for story in cluster_stories(context, event.id) if not story.is_withdrawn]
+        stories = [story for story in stories if not is_foreign(story, language)]  # a short headline shows no language
+        if not any(story.language for story in stories):
             return event
-        story = serialize_hit(Hit(choose_headline(stories), 0.0))
+        story = serialize_hit(Hit(choose_headline(stories, language), 0.0))
         is_denied = event.citation is not None and event.citation.label == "denial"
         citation = event.citation if is_denied else quote_story(context, story)
         return replace(event, headline=story.title.text, story=story, citation=citation)

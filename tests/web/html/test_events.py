@@ -8,7 +8,7 @@ import pytest
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
-from aggregator.model import Evidence, Story
+from aggregator.model import Evidence, Mention, Story
 from aggregator.web.views.languages import accepted_languages
 from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
 from tests.support.stories import make_named_person
@@ -159,3 +159,14 @@ def test_an_event_has_its_headline_in_the_readers_language_and_its_stories_by_la
 )
 def test_accept_language_is_parsed_in_order_of_preference(header: str, languages: tuple[str, ...]) -> None:
     assert accepted_languages(header) == languages
+
+
+def test_a_death_without_a_language_leads_for_a_reader_of_english(index: Index) -> None:
+    light = make_event_story("quay")
+    name = Mention(ODALYS.id, "title", 0, len(ODALYS.name), ODALYS.name, "full name", 1.0)
+    fields = {"language": None, "cluster": light.id, "mentions": (name,), "happenings": ("death",)}
+    death = make_event_story("port", "Odalys Merrowick dies in Whitby", 1, **fields)
+    client = make_client_with(index, light, death)
+    client.headers["accept-language"] = "en-GB"
+    assert list_headlines(get_page(client, "/")) == [death.title]
+    assert get_text(get_page(client, f"/clusters/{light.id}").cssselect("h1")[0]) == death.title

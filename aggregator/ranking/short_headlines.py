@@ -1,0 +1,57 @@
+"""Finds the major news that an event would hide because its headline is short.
+
+A headline of a few words shows no language, and scores less than a longer one. It is also mostly a name, so it easily
+joins that person's lighter news of the same day, however many outlets have that.
+"""
+
+from collections.abc import Sequence
+
+from aggregator.clusters.denials import denies
+from aggregator.model import is_english_or_unknown
+from aggregator.ranking.headline import MIN_WORDS, best_title, is_teaser
+from aggregator.ranking.member import Member
+from aggregator.ranking.reversals import negates
+from aggregator.ranking.undoing import refutes_grave_news, undoes
+from aggregator.ranking.weight import MAJOR_HAPPENINGS
+
+
+def find_short_major_news(lead: Member, stories: Sequence[Member], language: str | None) -> Member | None:
+    """Return the short headline that must replace an event's lead, or None. language: the reader's.
+
+    If a longer headline reports the same news, the usual rules have already weighed it.
+    """
+    if not is_english_or_unknown(lead.language) and language != "en":  # `Member` knows major news only in English
+        return None
+    major = [story for story in stories if _states_major_news(story)]
+    weighed = [story for story in major if story is lead or not _is_short(story)]
+    known_kinds = {kind for story in weighed for kind in story.happenings}
+    new_kinds = ({"death"} if lead.is_major_news else MAJOR_HAPPENINGS) - known_kinds
+    candidates = [story for story in major if not new_kinds.isdisjoint(story.happenings)]
+    if not candidates:
+        return None
+    candidates = [story for story in candidates if "death" in story.happenings] or candidates
+    candidates = [story for story in candidates if not story.is_copy] or candidates
+    best = candidates[best_title([story.title for story in candidates])]
+    others = (story for story in stories if story is not best and not story.is_withdrawn)
+    return None if any(_takes_back(other, best) for other in others) else best
+
+
+def _states_major_news(story: Member) -> bool:
+    if not story.is_major_news or story.is_withdrawn or story.is_promotion:
+        return False
+    return is_english_or_unknown(story.language) and not is_teaser(story.title)
+
+
+def _is_short(story: Member) -> bool:
+    return not story.language or len(story.title.split()) < MIN_WORDS
+
+
+def _takes_back(other: Member, news: Member) -> bool:
+    """Return whether another story denies the news, or reports its outcome. A late repeat doesn't undo a denial."""
+    if denies(other, news) or negates(other.title, news.title):
+        return True
+    if other.story is None or news.story is None:
+        return False
+    if refutes_grave_news(other.story, news.story):
+        return True
+    return other.at > news.at and undoes(other.story, news.story, ())

@@ -1,0 +1,59 @@
+"""Major news leads its event, however short its headline."""
+
+import pytest
+
+from aggregator.happenings.labels import label_happenings
+from aggregator.ranking.describe import choose_headline
+from tests.support.headlines import make_tagged_story
+from tests.support.stories import day
+
+MEDAL = "Zora Quill receives a medal for her work with young sailors"
+DEATH = "Zora Quill dies in Whitby"
+ARREST = "Zora Quill arrested in Whitby"
+
+
+def report(title, hour, language=None, **fields):
+    return label_happenings(make_tagged_story(f"s{hour}", title, hour, language=language, **fields))
+
+
+@pytest.mark.parametrize("reader", [None, "en", "de"])
+@pytest.mark.parametrize(("title", "language"), [(DEATH, None), (DEATH, "en"), (ARREST, None)])
+@pytest.mark.parametrize("count", [1, 4])
+def test_it_leads_however_many_outlets_have_lighter_news(count, title, language, reader):
+    stories = [report(MEDAL, hour, "en") for hour in range(count)]
+    assert choose_headline([*stories, report(title, 9, language)], reader).title == title
+
+
+@pytest.mark.parametrize(
+    "titles",
+    [
+        ["Zora Quill buys a boat"],
+        ["Is Zora Quill dead?"],
+        [DEATH, "Zora Quill is not dead"],
+        ["Zora Quill is alive", DEATH],
+        [ARREST, "Zora Quill released without charge"],
+    ],
+)
+def test_minor_news_a_rumour_and_news_that_is_taken_back_do_not_lead(titles):
+    stories = [report(title, hour) for hour, title in enumerate(titles, 1)]
+    assert choose_headline([report(MEDAL, 0, "en"), *stories], "en").title == MEDAL
+
+
+def test_a_withdrawn_story_does_not_lead():
+    assert choose_headline([report(MEDAL, 0, "en"), report(DEATH, 1, removed=day(2))], "en").title == MEDAL
+
+
+def test_a_story_in_the_language_of_the_reader_still_leads():
+    german = report("Zora Quill bekommt eine Medaille für ihre Arbeit", 0, "de")
+    assert choose_headline([german, report(DEATH, 1)], "de") == german
+
+
+@pytest.mark.parametrize("title", [DEATH, ARREST])
+def test_a_longer_report_of_a_death_keeps_its_place(title):
+    longer = report("Zora Quill dies at 71 at her home by the sea", 0, "en")
+    assert choose_headline([longer, report(title, 1)], "en") == longer
+
+
+def test_a_death_replaces_other_major_news():
+    arrest = report("Zora Quill is arrested at the ferry terminal", 0, "en")
+    assert choose_headline([arrest, report(DEATH, 1)], "en").title == DEATH
