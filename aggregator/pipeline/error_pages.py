@@ -5,10 +5,13 @@ from collections.abc import Iterable
 from dataclasses import replace
 from urllib.parse import unquote, urlsplit
 
-from aggregator.drops import Drop
+from aggregator.drops import Drop, Gone, SoftError
 from aggregator.errors import BLOCKED_STATUSES
 from aggregator.model import HEADLINE, Page, Story
+from aggregator.pipeline.identity import has_fetch
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
+from aggregator.revisions.page_values import last_fetch
+from aggregator.revisions.removal import GONE_STATUSES
 from aggregator.text.urls import canonical
 
 MIN_STORY_BYTES = 500
@@ -42,6 +45,22 @@ async def recover_story(pool: ReaderPool, page: Page) -> Story | None:
     if has_declared_date or _matches_title(story.title, [feed_title, *paths]):
         return story
     return None
+
+
+def is_brief_with_error(page: Page, story: Story) -> bool:
+    """Return whether the story of a page is a brief that came with an error status."""
+    return is_error(page) and last_fetch(story).is_brief
+
+
+def reject_error_notice(page: Page, brief: Story, stored: Story | None) -> None:
+    """Raise Gone or SoftError if such a brief differs from the stored text. It then explains the error, or apologises.
+
+    Any other brief is a story, because some sites send all their pages with a wrong status.
+    """
+    if stored is None or stored.body == brief.body or has_fetch(stored, brief):
+        return
+    drop = Gone if page.status in GONE_STATUSES else SoftError
+    raise drop(f"{page.url}: a short notice has taken the story's place (HTTP {page.status})")
 
 
 async def is_interstitial(pool: ReaderPool, page: Page) -> bool:

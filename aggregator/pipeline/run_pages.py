@@ -18,6 +18,7 @@ from aggregator.operations.publisher_signals import PublisherSignals
 from aggregator.operations.takedown.gate import TakedownGate
 from aggregator.pipeline.batch import Batch
 from aggregator.pipeline.edit_check import EditChecker
+from aggregator.pipeline.error_pages import is_brief_with_error, is_error, reject_error_notice
 from aggregator.pipeline.failed_pages import FailedPages
 from aggregator.pipeline.identity import has_fetch
 from aggregator.pipeline.item import Item
@@ -87,6 +88,9 @@ class RunPages:
 
     async def index_item(self, item: Item) -> Story:
         """Store the item's story, record that in the page log, and count it."""
+        if is_brief_with_error(item.page, item.read):  # `Read` can't check this, because projects have their own copy
+            earlier = await self._get_story(item.record.story or item.read.id)
+            reject_error_notice(item.page, item.read, earlier)
         story = replace(self._admit_story(item), fetches=())  # `to_fetch` knows more of this fetch than extraction
         try:
             stored = await self._check_and_write(item, story, assume_new=not item.record.story)
@@ -104,6 +108,8 @@ class RunPages:
         """Check that the item's story may be stored, and return it with what the page and its record add to it."""
         story = clamp_future_date(item.read, item.record)
         story = with_custom(story, story.custom)  # a `Stage` may have put anything there
+        if item.page.discovered and story.published is None:
+            story = replace(story, first_seen=item.page.discovered)
         self.gate.check_story(story)
         if not item.record.story:  # a takedown leaves the duplicates that are already stored
             self.gate.check_new_story(story)
@@ -143,6 +149,8 @@ class RunPages:
         """Record the drop in the page log, and note if it means that a stored story is missing."""
         if drop.reason == TakedownRequested.reason:  # nothing else about a blocked URL may be kept
             item = replace(item, record=PageRecord(item.record.url, item.record.site, item.record.first_seen))
+        if is_error(item.page):  # a 304 would neither confirm a removal nor bring the story back
+            item = replace(item, record=replace(item.record, etag=None, last_modified=None))
         absence = detect_absence(item.page, drop)
         had_story = item.record.story or isinstance(drop, Gone)  # only the URL of a story gives `Gone`
         if absence and had_story and not item.page.is_history:

@@ -11,6 +11,7 @@ HOME = "http://www.quay.example"
 FEED, SITEMAP = f"{HOME}/feed/", f"{HOME}/news.xml"
 PEOPLE = ("Odessa Quill", "Barnaby Thorne")
 EVENTS = make_events(random.Random(11))
+MENU = "<nav>" + '<a href="/news/">News</a>' * 10 + "</nav>"  # a page of few bytes is not read under an error status
 NAMESPACES = (
     'xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:news="http://www.google.com/schemas/sitemap-news/0.9"'
 )
@@ -23,6 +24,7 @@ class Post:
     target: the post that its URLs redirect to while it is deleted. changes: the kinds that it has gone through.
     updated: what its page says. has_time: False if the outlet gives only the day of publication.
     category: of its entry in the feed. section: the one that its page names.
+    brief: what its page shows in place of its text and date. status: that of its page.
     """
 
     number: int
@@ -39,6 +41,8 @@ class Post:
     has_time: bool = True
     category: str = ""
     section: str = ""
+    brief: str = ""
+    status: int = 200
 
     @property
     def printed_date(self) -> str:
@@ -56,6 +60,7 @@ class ChangingOutlet:
         self.posts: list[Post] = []
         self.is_blocking = False
         self.prints_dates = True
+        self.has_sitemap = True
         self.served: dict[Post, str] = {}  # the headline of the latest page of each post
         self._has_numbers = has_numbers
         self._has_summaries = has_summaries
@@ -86,6 +91,19 @@ class ChangingOutlet:
     def edit(self, post: Post) -> None:
         post.paragraphs[2] += f" A spokesman later put the number of guests at {len(post.paragraphs[2])}."
         post.changes.add("text")
+
+    def shorten(self, post: Post) -> None:
+        """Show a brief in place of a post. That is no edit of its text."""
+        post.brief = f"{post.news}, as a neighbour told this paper on the quay in the morning."
+
+    def complete(self, post: Post) -> None:
+        post.brief, post.status = "", 200
+
+    def withdraw(self, post: Post, status: int) -> None:
+        """Answer with an error status and a short apology under the headline."""
+        post.brief = f"We reported that {post.news}. That was wrong, and we apologise to all who were hurt."
+        post.status = status
+        post.changes.add("deletion")
 
     def retitle(self, post: Post) -> None:
         post.title += " again"
@@ -155,10 +173,13 @@ class ChangingOutlet:
         if post.updated:
             date += f'<meta property="article:modified_time" content="{post.updated.isoformat()}">'
         text = "".join(f"<p>{paragraph}</p>" for paragraph in post.paragraphs)
+        if post.brief:
+            date, text = "", f"<p>{post.brief}</p>{MENU}"
         head = f'<html lang="en"><head><title>{post.title}</title>{date if self.prints_dates else ""}'
         if post.section:
             head += f'<meta property="article:section" content="{post.section}">'
-        return 200, post.urls[-1], f"{head}</head><body><article><h1>{post.title}</h1>{text}</article></body></html>"
+        page = f"{head}</head><body><article><h1>{post.title}</h1>{text}</article></body></html>"
+        return post.status, post.urls[-1], page
 
     def _add_url(self, post: Post, url: str = "") -> None:
         folder = f"news/{870_001 + post.number}" if self._has_numbers else "news"
@@ -183,6 +204,7 @@ class ChangingOutlet:
             f"<news:title>{post.title}{' in pictures' if post.number % 2 else ''}</news:title>"
             f"<news:publication_date>{post.printed_date}</news:publication_date></news:news></url>"
             for post in self.online
+            if self.has_sitemap
         )
         return f"<urlset {NAMESPACES}>{entries}</urlset>"
 

@@ -146,12 +146,14 @@ class History:
         self._compare_replayed(before, self.stories(), "a replay", set())
         self.check()
 
-    def rebuild(self) -> None:
-        """The archive has no corrections."""
+    def rebuild(self) -> list[Story]:
+        """Return the stories that the archive alone gives. It has no corrections."""
         config = self._with_empty_index()
         replay(config, runs.list_files(config.archive_dir, runs.DONE))
         with closing(open_index(config.index)) as index:
-            self._compare_replayed(self.stories(), [*index.scan(ALL_STORED)], "the archive", self._was_corrected)
+            rebuilt = list(index.scan(ALL_STORED))
+        self._compare_replayed(self.stories(), rebuilt, "the archive", self._was_corrected)
+        return rebuilt
 
     def _compare_replayed(self, before: list[Story], after: list[Story], source: str, skipped: set[Post]) -> None:
         """A replay knows more than the crawl did, so it may join the two stories of a post that was in doubt."""

@@ -105,6 +105,7 @@ def crawl(
     writes: float = inf,
     is_reversed: bool = False,
     edit_item: Any = None,
+    again: bool = False,
     **hooks: Any,
 ) -> None:
     """writes: how many succeed; the run is then recovered from the archive. is_reversed: the order of responses."""
@@ -112,7 +113,7 @@ def crawl(
         patch.setattr(
             run_module, "open_configured_index", lambda _: FailingIndex(open_configured_index(config), writes, **hooks)
         )
-        with Run(config) as run:
+        with Run(config, again=again) as run:
             asyncio.run(_crawl_site(run, outlet, is_reversed, edit_item))
     assert not run.site_counts["quay"].quarantined
     replay_unfinished(config, lambda message: None)

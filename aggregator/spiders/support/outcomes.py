@@ -28,6 +28,7 @@ from aggregator.spiders.discovery.headers import conditional_headers
 from aggregator.spiders.discovery.site import Site
 from aggregator.spiders.support.item_editing import run_item_editor
 from aggregator.spiders.support.page_builder import PageBuilder
+from aggregator.spiders.support.refetching import is_left_from_earlier_day
 
 if TYPE_CHECKING:
     from aggregator.spiders.support.paged_stories import PagedStories
@@ -111,6 +112,8 @@ class PageOutcomes:
 
     def _build_item(self, page: Page, record: PageRecord) -> Item:
         self._counts.fetched += 1
+        if self._run.again and is_left_from_earlier_day(record, page.fetched):
+            page = replace(page, discovered=record.first_seen)
         return Item.of(page, record)
 
     def _build_headline_item(self, record: PageRecord) -> Item:

@@ -64,6 +64,11 @@ def should_refetch(record: PageRecord, days: float, now: datetime) -> bool:
     return _is_recent(record, days, now) and not record.dead and record.outcome not in (None, TakedownRequested.reason)
 
 
+def is_left_from_earlier_day(record: PageRecord, now: datetime) -> bool:
+    """Return whether a page was discovered more than a day ago, and has not given a story yet."""
+    return record.story is None and not _is_recent(record, 1, now)
+
+
 def _is_recent(record: PageRecord, days: float, now: datetime) -> bool:
     age_days = (now - record.first_seen) / timedelta(days=1)
     return age_days <= days
