@@ -28,7 +28,8 @@ ITEM_HINT = (
     "with `from aggregator.stage import Item`"
 )
 NO_STATES: Mapping[str, SiteState] = MappingProxyType({})
-COLUMNS = ("discovered", "not\ndue", "fetched", "unchanged", "new", "changed", "dropped", "failed")
+# "later" counts the pages that are not due. A longer heading would not fit into 80 columns beside every site's name.
+COLUMNS = ("discovered", "later", "fetched", "unchanged", "new", "changed", "dropped", "failed")
 COUNT_MESSAGES = {  # by attribute of CrawlCounts; each follows its number
     "quarantined": "in quarantine; see `aggregator quarantine list`",
     "doubted": "stories disappeared at once, which looks like an outage; none was marked as removed",
@@ -209,6 +210,8 @@ def _explain_drops(counts: CrawlCounts) -> Iterator[str]:
         yield f"the pages counted as having no text are too short, or show no story; {LENGTH_RULE}"
     if noindex := counts.dropped[NoIndex.reason]:
         yield f"{noindex} of the dropped pages are marked noindex; set OBEY_NOINDEX=False to keep them"
+    if counts.failed["robots"]:
+        yield "robots.txt forbids some pages, so they were not requested; they count as failed whenever they are due"
     if SearchRefused.reason in counts.dropped | counts.failed | counts.discovery_failed:
         yield "its robots.txt forbids search indexes (Content-Signal: search=no), so those pages are not indexed"
 

@@ -58,3 +58,14 @@ def test_the_table_counts_headline_stories() -> None:
     Console(file=stream, width=80).print(progress.counts_table({"quay": counts, "other": CrawlCounts()}))
     rows = [line.split()[1:] for line in stream.getvalue().splitlines() if line.startswith(("quay", "all"))]
     assert rows == [["5", "0", "5", "1", "4", "0", "0", "0"]] * 2
+
+
+def test_the_headings_of_the_table_stay_on_one_line_beside_the_longest_name() -> None:
+    stream = io.StringIO()
+    Console(file=stream, width=80).print(progress.counts_table({"hollywoodreporter": CrawlCounts()}))
+    assert stream.getvalue().splitlines()[0].split() == ["site", *progress.COLUMNS]
+
+
+def test_the_report_says_why_a_forbidden_page_counts_as_failed() -> None:
+    lines = progress.site_lines({"quay": CrawlCounts(failed=Counter(robots=1))})
+    assert "robots.txt forbids some pages, so they were not requested" in " ".join(lines)
