@@ -9,7 +9,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.people import Gazetteer
-from aggregator.pipeline.site_details import SiteDetails
+from aggregator.pipeline.outlet_names import OutletNames
 from aggregator.search.sites import find_declared_name, has_only_feed_title, load_site_names, store_site_names
 from aggregator.service.context import AppContext
 from aggregator.sites.feed_list import read_feed_list
@@ -75,7 +75,7 @@ def test_a_crawl_stores_the_declared_name_until_the_user_writes_another(tmp_path
 
 
 def test_a_program_can_store_the_name_in_a_docstring(index: Index) -> None:
-    SiteDetails(index).store_outlet_name("lantern", docstring="The Lantern Post: invented, English.")
+    OutletNames(index).store_outlet_name("lantern", docstring="The Lantern Post: invented, English.")
     assert load_site_names(index) == {"lantern": "The Lantern Post"}
 
 
@@ -110,7 +110,7 @@ def test_web_pages_show_the_stored_name_of_a_site_whose_spec_has_none(index: Ind
 )
 def test_only_a_name_for_readers_stays(index: Index, base: type, docstring: str | None, names: dict[str, str]) -> None:
     store_site_names(index, {"lantern": "An earlier docstring"})
-    SiteDetails(index).update_name("lantern", type("Lantern", (base,), {"name": "lantern", "__doc__": docstring}))
+    OutletNames(index).update_name("lantern", type("Lantern", (base,), {"name": "lantern", "__doc__": docstring}))
     assert load_site_names(index) == names
 
 
