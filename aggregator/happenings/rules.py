@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import partial
 
 from aggregator.happenings.grammar import Headline, is_passive, is_verb
 from aggregator.happenings.patterns import language_pattern, section_pattern
@@ -64,28 +63,75 @@ def read_in_language(headline: Headline, kind: str, language: str, year: int) ->
 
     It is news only in one of the plain wordings that the file of the language lists.
     """
-    pattern, text = partial(language_pattern, language), headline.text
-    latest_year = max(map(int, _YEAR.findall(text)), default=year)
-    if latest_year < year or pattern("past").search(text) or pattern(f"not own {kind}").search(text):
+    text = headline.text
+    if _is_past(text, language, year) or _is_about_something_else(text, kind, language):
         return
-    is_rumour = "?" in text or pattern("doubt").search(text) is not None
-    for report in pattern(f"news {kind}").finditer(text):
+    is_rumour = _is_rumour(text, language)
+    for people in _read_reports(headline, kind, language):
+        yield HappeningMention(kind, people, is_passing=is_rumour, is_rumour=is_rumour)
+    if kind == "death" and is_rumour:
+        return
+    for people in filter(None, _read_references(headline, kind, language)):
+        yield HappeningMention(kind, people, is_passing=True)
+
+
+def _is_past(text: str, language: str, year: int) -> bool:
+    """Return whether a headline looks back, as "NAME starb vor zehn Jahren" and "NAME starb 1997" do."""
+    latest_year = max(map(int, _YEAR.findall(text)), default=year)
+    return latest_year < year or language_pattern(language, "past").search(text) is not None
+
+
+def _is_about_something_else(text: str, kind: str, language: str) -> bool:
+    """Return whether the happening is not the person's own, as in "NAME stirbt im Film"."""
+    return language_pattern(language, f"not own {kind}").search(text) is not None
+
+
+def _is_rumour(text: str, language: str) -> bool:
+    """Return whether a headline asks or doubts, as "NAME angeblich verlobt" does."""
+    return "?" in text or language_pattern(language, "doubt").search(text) is not None
+
+
+def _read_reports(headline: Headline, kind: str, language: str) -> Iterator[frozenset[str]]:
+    """Yield the ids of the people in each plain report, such as "NAME ist tot"."""
+    text = headline.text
+    for report in language_pattern(language, f"news {kind}").finditer(text):
         clause = _CLAUSE_BORDER.split(text[: report.start()])[-1]
         rest = _CLAUSE_BORDER.split(text[report.end() :])[0]
-        if pattern("negation").search(clause + report[0].rpartition(",")[2]) or _is_qualified(rest, kind, language):
+        if _is_negated(clause, report[0], language) or _is_qualified(rest, kind, language):
             continue
-        is_subject = not pattern("preposition").search(clause)
-        people = _first_names(headline, language, *report.span()) if is_subject else frozenset()
-        if kind in OF_OPPONENTS and (opponents := pattern("names").match(text, report.end() + 1)):
-            people |= headline.named(*opponents.span())
-        if is_subject or not _names_relative(clause, kind, language):
-            yield HappeningMention(kind, people, is_passing=is_rumour, is_rumour=is_rumour)
+        opponents = _find_opponents(headline, report, kind, language)
+        if _leads_to_subject(clause, language):
+            yield _first_names(headline, language, *report.span()) | opponents
+        elif not _names_relative(clause, kind, language):
+            yield opponents
+
+
+def _is_negated(clause: str, report: str, language: str) -> bool:
+    """Return whether a report or the clause before it has a negation, as "Nicht NAME ist tot" has."""
+    _, _, last_part = report.rpartition(",")
+    return language_pattern(language, "negation").search(clause + last_part) is not None
+
+
+def _leads_to_subject(clause: str, language: str) -> bool:
+    """Return whether a name after these words is the subject. In "Fahrer von NAME ist tot", it is not."""
+    return language_pattern(language, "preposition").search(clause) is None
+
+
+def _find_opponents(headline: Headline, report: re.Match[str], kind: str, language: str) -> frozenset[str]:
+    """Return the ids of the other side of a dispute, which is the second name in "NAME verklagt NAME"."""
+    if kind not in OF_OPPONENTS:
+        return frozenset()
+    names = language_pattern(language, "names").match(headline.text, report.end() + 1)
+    return frozenset(headline.named(*names.span()) if names else ())
+
+
+def _read_references(headline: Headline, kind: str, language: str) -> list[frozenset[str]]:
+    """Return the ids of the people at each place that only speaks of a happening, as "Trauer um NAME" does."""
     if kind == "death":
-        references = () if is_rumour else pattern("own death").finditer(text)
-        owners = [_first_names(headline, language, *reference.span()) for reference in references]
-    else:
-        owners = [_find_owners(headline, cue, kind, language) for cue in pattern(kind).finditer(text)]
-    yield from (HappeningMention(kind, people, is_passing=True) for people in owners if people)
+        references = language_pattern(language, "own death").finditer(headline.text)
+        return [_first_names(headline, language, *reference.span()) for reference in references]
+    cues = language_pattern(language, kind).finditer(headline.text)
+    return [_find_owners(headline, cue, kind, language) for cue in cues]
 
 
 def _is_qualified(rest: str, kind: str, language: str) -> bool:
@@ -108,8 +154,7 @@ def _find_owners(headline: Headline, cue: re.Match[str], kind: str, language: st
     if names is None:
         return frozenset()
     clause = _CLAUSE_BORDER.split(headline.text[: names.start()])[-1]
-    is_subject = not language_pattern(language, "preposition").search(clause)
-    return frozenset(headline.named(*names.span()) if is_subject else ())
+    return frozenset(headline.named(*names.span()) if _leads_to_subject(clause, language) else ())
 
 
 def _first_names(headline: Headline, language: str, start: int, end: int) -> frozenset[str]:

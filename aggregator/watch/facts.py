@@ -170,35 +170,62 @@ def _added_at(story: Story, sentence: str) -> datetime | None:
 
 
 def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Story]) -> Iterator[Fact]:
-    """The headlines that say something that the stories before them didn't.
-
-    That is a reversal, a major happening, or new words from an outlet that has sources of its own or follows up its own
-    story. Unless it does both, half of the words must be new, because each report picks other details of the same news.
-    Any other headline may still be a follow-up.
-    """
+    """The headlines that say something that the stories before them didn't. Any other may still be a follow-up."""
     entries = [entry for entry in timeline if not entry.copy_of and not stories[entry.story].is_withdrawn]
-    overtaken = find_overtaken([entry.title for entry in entries])
-    reversal = next((entry for place, entry in enumerate(entries) if overtaken and place not in overtaken), None)
-    known_words, known_happenings = set[str](), set[str]()
+    reversal = _find_reversal(entries)
     earlier: list[Story] = []
-    texts = ((with_english_topics(text), entry) for entry in entries for text in _texts_with_news(stories[entry.story]))
-    for story, entry in sorted(texts, key=lambda pair: pair[0].first_seen):
+    known_words: set[str] = set()
+    for story, entry in _list_texts_by_arrival(entries, stories):
         current = stories[entry.story]
-        happenings = MAJOR_HAPPENINGS.intersection(story.happenings)
-        follows_itself = story.first_seen != current.first_seen or all(other.site == story.site for other in earlier)
-        has_sources = entry.role == "reports"
-        min_share = 0 if has_sources and follows_itself else MIN_NEW_SHARE
-        has_own_news = (has_sources or follows_itself) and _says_more(story.title, known_words, min_share)
-        has_own_news = has_own_news and not _announces_again(story, earlier)
-        is_new = has_own_news or entry is reversal or not happenings <= known_happenings or _takes_back(story, earlier)
         if earlier and story.revision == current.revision:
+            is_new = (
+                entry is reversal
+                or _has_own_news(story, current, entry, earlier, known_words)
+                or _has_new_major_happening(story, earlier)
+                or _takes_back(story, earlier)
+            )
             if is_new and _is_clear(story):
                 yield headline_fact(current, entry.name)
             elif follow_up := _classify_follow_up(story, earlier, known_words):
                 yield replace(headline_fact(current, entry.name), follow_up=follow_up)
         known_words |= _news_words(story)
-        known_happenings |= happenings
         earlier.append(story)
+
+
+def _find_reversal(entries: Sequence[TimelineEntry]) -> TimelineEntry | None:
+    """Return the first entry whose headline has overtaken the others, or None if the news has not been reversed."""
+    overtaken = find_overtaken([entry.title for entry in entries])
+    if not overtaken:
+        return None
+    return next((entry for place, entry in enumerate(entries) if place not in overtaken), None)
+
+
+def _list_texts_by_arrival(
+    entries: Sequence[TimelineEntry], stories: Mapping[str, Story]
+) -> list[tuple[Story, TimelineEntry]]:
+    texts = ((with_english_topics(text), entry) for entry in entries for text in _texts_with_news(stories[entry.story]))
+    return sorted(texts, key=lambda pair: pair[0].first_seen)
+
+
+def _has_own_news(
+    story: Story, stored: Story, entry: TimelineEntry, earlier: Sequence[Story], known_words: set[str]
+) -> bool:
+    """Whether a headline has new words, from an outlet that has sources of its own or follows up its own story.
+
+    Unless it does both, half of the words must be new, because each report picks other details of the same news.
+    """
+    is_rewritten = story.first_seen != stored.first_seen
+    follows_itself = is_rewritten or all(other.site == story.site for other in earlier)
+    has_sources = entry.role == "reports"
+    if not has_sources and not follows_itself:
+        return False
+    min_share = 0 if has_sources and follows_itself else MIN_NEW_SHARE
+    return _says_more(story.title, known_words, min_share) and not _announces_again(story, earlier)
+
+
+def _has_new_major_happening(story: Story, earlier: Sequence[Story]) -> bool:
+    kinds = MAJOR_HAPPENINGS.intersection(story.happenings)
+    return any(all(kind not in other.happenings for other in earlier) for kind in kinds)
 
 
 def _is_clear(story: Story) -> bool:
