@@ -120,6 +120,7 @@ def test_a_very_long_name_is_truncated_in_the_error(run: CliRunner) -> None:
     assert len(run("search", "--celebrity", "x" * 5000).stderr) < 300
 
 
+@pytest.mark.usefixtures("small_gazetteer_in_commands")
 def test_a_broken_pipe_prints_no_error(populated_dir: Path) -> None:
     for arguments in (["export"], ["search"], ["search", "--format", "jsonl"], ["people", "find", "Tavi B"]):
         read_fd, write_fd = os.pipe()

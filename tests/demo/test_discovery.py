@@ -14,6 +14,7 @@ from aggregator.demo import dispatch, glimmer
 from aggregator.demo.drafts import Draft
 from aggregator.demo.outlets import DemoOutlets
 from tests.support.demo_client import STORY_PATHS, fetch, fetch_text, xpath_strings
+from tests.support.paging import follow_pages
 
 LISTINGS = {
     "glimmer": "/category/celebrity/",
@@ -33,15 +34,18 @@ def list_sitemap_paths(body: bytes) -> list[str]:
 
 @pytest.mark.parametrize("outlet", sorted(LISTINGS))
 def test_paginating_a_listing_finds_every_story(outlets: DemoOutlets, drafts: tuple[Draft, ...], outlet: str) -> None:
-    path, linked_paths, page_count = LISTINGS[outlet], set(), 0
-    while path:
+    linked_paths = set()
+
+    def read_page(path: str | None) -> str:
+        """Collect the links of a page, and return the path of the next one."""
+        path = path or LISTINGS[outlet]
         page = fetch_text(outlets, outlet, path)
-        linked_paths |= {
-            urlsplit(urljoin(outlets.url(outlet, path), link)).path for link in xpath_strings(page, "//a/@href")
-        }
+        links = xpath_strings(page, "//a/@href")
+        linked_paths.update(urlsplit(urljoin(outlets.url(outlet, path), link)).path for link in links)
         next_links = xpath_strings(page, "//a[contains(@class, 'next') or @rel='next']/@href")
-        path = "".join(urljoin(path, link).removeprefix(outlets.url(outlet, "")) for link in next_links)
-        page_count += 1
+        return "".join(urljoin(path, link).removeprefix(outlets.url(outlet, "")) for link in next_links)
+
+    page_count = len(list(follow_pages(read_page, find_next=str)))
     assert linked_paths >= set(list_story_paths(drafts, outlet))
     assert page_count >= 2
 

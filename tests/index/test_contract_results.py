@@ -8,6 +8,7 @@ from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.index.base import Facet, FacetField
 from aggregator.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words, any_of
+from tests.support.paging import follow_pages
 from tests.support.stories import make_person, make_story
 
 STEP = 0.001  # days between stories; clustering is faster if all were first seen in the same week
@@ -46,14 +47,10 @@ def test_paging_returns_every_story_once_and_in_order(unused_index: Index, searc
     assert single_page.total == 150
     assert len(single_page.hits) == 150
     assert single_page.next is None
-    ids, after, pages = [], None, 0
-    while pages == 0 or after:
-        response = unused_index.search(with_paging(search, 40, after))
-        assert response.total == 150
-        ids += [hit.story.id for hit in response.hits]
-        after, pages = response.next, pages + 1
+    pages = list(follow_pages(lambda after: unused_index.search(with_paging(search, 40, after))))
+    ids = [hit.story.id for page in pages for hit in page.hits]
     assert ids == [hit.story.id for hit in single_page.hits]
-    assert pages == 4
+    assert [page.total for page in pages] == [150] * 4
 
 
 @pytest.mark.parametrize("limit", [1, 4, 50])
@@ -64,9 +61,7 @@ def test_oldest_first_has_undated_stories_last_and_ties_by_id(
     times = {f"{rng.choice('05af')}{n}": rng.choice([None, STEP, 2 * STEP, (n + 1) * STEP]) for n in range(40)}
     index.put([make_story("other", "A day"), *(make_story(id, "Zora", at=at) for id, at in times.items())])
     index.refresh()
-    pages = [index.search(Search(Words("zora"), "oldest", limit))]
-    while pages[-1].next:
-        pages.append(index.search(Search(Words("zora"), "oldest", limit, pages[-1].next)))
+    pages = list(follow_pages(lambda after: index.search(Search(Words("zora"), "oldest", limit, after))))
     expected = sorted(times, key=lambda id: (times[id] is None, times[id], id))
     assert [hit.story.id for page in pages for hit in page.hits] == expected
     assert {page.total for page in pages} == {40}
@@ -79,12 +74,10 @@ def with_paging(search: Search, limit: int, after: str | None = None) -> Search:
 def test_paging_by_date_neither_repeats_nor_skips_while_stories_arrive(index: Index) -> None:
     index.put([make_story(f"s{n:02}", "Zora", at=n * STEP) for n in range(30)])
     index.refresh()
-    ids, after, page_number = [], None, 0
-    while page_number == 0 or after:
-        response = index.search(Search(Words("zora"), "newest", 7, after))
+    ids = []
+    pages = follow_pages(lambda after: index.search(Search(Words("zora"), "newest", 7, after)))
+    for page_number, response in enumerate(pages, 1):
         ids += [hit.story.id for hit in response.hits]
-        page_number += 1
-        after = response.next
         index.put(
             [
                 make_story(f"new{page_number}", "Zora", at=(50 + page_number) * STEP),
@@ -106,12 +99,11 @@ def test_paging_by_relevance_neither_repeats_nor_skips_while_stories_arrive(unus
         ]
     )
     unused_index.refresh()
-    ids, after, total = [], None, 0
-    while total == 0 or after:
-        response = unused_index.search(Search(Words("zora"), limit=7, after=after))
+    ids = []
+    for response in follow_pages(lambda after: unused_index.search(Search(Words("zora"), limit=7, after=after))):
         ids += [hit.story.id for hit in response.hits]
         assert response.total == 40
-        after, total = response.next, len(ids)
+        total = len(ids)
         unused_index.put(
             [make_story(f"new{total}-{n}", "Zora", f"zora {n} " * (n % 3), at=(50 + n) * STEP) for n in range(20)]
         )

@@ -2,6 +2,7 @@ import pickle
 import subprocess
 import sys
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -12,7 +13,7 @@ from aggregator.config import Config
 from aggregator.people import Gazetteer, Tagger, load
 from aggregator.people import tagger as get_tagger
 from pipelines.people import People
-from tests.support.gazetteer_entries import CAST
+from tests.support.gazetteer_entries import CAST, make_entry
 from tests.support.stories import make_story
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -22,6 +23,12 @@ TAGGER = Tagger(Gazetteer.of(CAST))
 def test_a_tagger_can_be_pickled(tagger: Tagger) -> None:
     unpickled = pickle.loads(pickle.dumps(tagger))
     assert unpickled.tag("Zelda Quarrymoor sings", "") == tagger.tag("Zelda Quarrymoor sings", "")
+
+
+def test_an_age_in_an_old_story_is_that_of_its_year_of_publication() -> None:
+    tagger = Tagger(Gazetteer.of([make_entry("Al Fenn", born=1980)]))
+    story = make_story("a", "Al Fenn, 20, wins a prize", published=datetime(2000, 6, 1, tzinfo=UTC))
+    assert [person.id for person in tagger.tag_story(story).people] == ["al-fenn"]
 
 
 def test_people_are_sorted_by_salience(tagger: Tagger) -> None:

@@ -14,6 +14,7 @@ from aggregator.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest
 from aggregator.search.collapsing import MAX_QUERIES, MAX_REMEMBERED_EVENTS, MIN_SCORE_SHARE
 from tests.support.backends import BACKENDS, temporary_index
+from tests.support.paging import follow_pages
 from tests.support.searching import GAZETTEER
 from tests.support.stories import day, make_story
 
@@ -48,13 +49,7 @@ class EventSearch:
         return searcher.find(SearchRequest(text, search, is_literal=True, is_by_event=is_by_event)).response
 
     def pages(self, text: str, search: Search) -> Iterator[IndexResponse]:
-        after: str | None = None
-        while True:
-            response = self.find(text, replace(search, after=after))
-            yield response
-            after = response.next
-            if after is None:
-                return
+        return follow_pages(lambda after: self.find(text, replace(search, after=after)))
 
     def hits_by_event(self, text: str, search: Search) -> list[list[Hit]]:
         """Return all hits grouped by event, with the events ordered by their best hit."""
@@ -211,11 +206,9 @@ def test_no_event_is_lost_while_stories_make_a_word_rarer(empty_index: Index) ->
     boats = [make_story(f"s{n:02}", "Boat " * (n % 4 + 1), "boat " * (n % 7) + "sails away", at=n) for n in range(20)]
     empty_index.put(boats)
     empty_index.refresh()
-    event_search, story_ids, after = EventSearch(empty_index), list[str](), None
-    while not story_ids or after:
-        response = event_search.find("boat", Search(limit=7, after=after))
+    event_search, story_ids = EventSearch(empty_index), list[str]()
+    for response in follow_pages(lambda after: event_search.find("boat", Search(limit=7, after=after))):
         story_ids += [hit.story.id for hit in response.hits]
-        after = response.next
         empty_index.put([make_story(f"other-{len(story_ids)}-{n}", "A lamp", "shines", at=30) for n in range(200)])
         empty_index.refresh()
     assert sorted(story_ids) == [story.id for story in boats]

@@ -15,6 +15,7 @@ from aggregator.ranking.events import WeightedEvent
 from aggregator.ranking.variety import vary
 from aggregator.threads.records import record_merge
 from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.paging import follow_pages
 from tests.support.searching import MILO, ZORA, Find, make_finder, result_ids
 from tests.support.stories import day, make_person, make_story
 
@@ -79,12 +80,8 @@ def test_sorting_by_date_and_literal_searches_ignore_current_events(find: Find) 
 @pytest.mark.parametrize("query", ["zora quill", "zora quill gardener"])
 @pytest.mark.parametrize("is_by_event", [False, True])
 def test_pages_neither_repeat_nor_lose_a_result(find: Find, query: str, is_by_event: bool) -> None:
-    ids: list[str] = []
-    after = None
-    while not ids or after:
-        result = find(query, Search(limit=3, after=after), is_by_event=is_by_event)
-        ids += result_ids(result)
-        after = result.response.next
+    pages = follow_pages(lambda after: find(query, Search(limit=3, after=after), is_by_event=is_by_event).response)
+    ids = [hit.story.id for page in pages for hit in page.hits]
     assert ids == result_ids(find(query, Search(limit=20), is_by_event=is_by_event))
     assert len(set(ids)) == (7 if is_by_event else 9)
 

@@ -12,6 +12,7 @@ from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.search.appearances import show_appearances
 from aggregator.search.lookup import match_name
 from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.paging import follow_pages
 from tests.support.searching import GAZETTEER, KIT, ZORA, Find, result_ids
 from tests.support.stories import make_mention, make_person, make_story
 
@@ -80,10 +81,9 @@ def test_own_news_that_the_query_excludes_does_not_lead(find: Find) -> None:
 
 @pytest.mark.parametrize("is_by_event", [False, True])
 def test_pages_have_each_story_once(find: Find, is_by_event: bool) -> None:
-    ids, cursor = [], None
-    while cursor or not ids:
-        page = find("", replace(WITH_ZORA, limit=1, after=cursor), is_by_event=is_by_event)
-        ids, cursor = ids + result_ids(page), page.response.next
+    search = replace(WITH_ZORA, limit=1)
+    pages = follow_pages(lambda after: find("", replace(search, after=after), is_by_event=is_by_event).response)
+    ids = [hit.story.id for page in pages for hit in page.hits]
     assert ids == result_ids(find("", WITH_ZORA))
 
 

@@ -11,6 +11,7 @@ from aggregator.query.nodes import Exact
 from aggregator.search.explanations import explain_scores
 from tests.support.backends import fill_index
 from tests.support.newsroom import NOON, make_full_story
+from tests.support.paging import follow_pages
 from tests.support.searching import Find, make_finder, result_ids
 from tests.support.stories import day
 
@@ -115,12 +116,8 @@ def test_the_filter_of_the_search_narrows_the_results(find: Find) -> None:
 @pytest.mark.parametrize("query", ["zora quill", "zq divorce", "latest on zora quill", "zora qiull", ""])
 def test_paging_is_consistent_for_every_kind_of_query(find: Find, query: str) -> None:
     all_ids = result_ids(find(query, Search(limit=20)))
-    ids: list[str] = []
-    after = None
-    while not ids or after:
-        response = find(query, Search(limit=2, after=after)).response
-        ids += [hit.story.id for hit in response.hits]
-        after = response.next
+    pages = follow_pages(lambda after: find(query, Search(limit=2, after=after)).response)
+    ids = [hit.story.id for page in pages for hit in page.hits]
     assert ids == all_ids
 
 

@@ -26,6 +26,7 @@ from tests.support import forked
 from tests.support.backends import request_json
 from tests.support.fault_proxy import FaultProxy
 from tests.support.migration import KILL_POINTS, make_migration
+from tests.support.paging import follow_pages
 from tests.support.stories import day, make_page_record, make_story, make_wire_story
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -130,11 +131,8 @@ def test_a_migration_under_constant_writes_loses_and_duplicates_nothing(index: E
         search = Search(
             Exact("site", "stays"), limit=50, sort="newest" if iteration % 2 else "relevance", deduplicated=False
         )
-        response = own_index.search(search)
-        ids = [hit.story.id for hit in response.hits]
-        while response.next:
-            response = own_index.search(replace(search, after=response.next))
-            ids += [hit.story.id for hit in response.hits]
+        pages = follow_pages(lambda after: own_index.search(replace(search, after=after)))
+        ids = [hit.story.id for page in pages for hit in page.hits]
         assert sorted(ids) == sorted(f"stays-{n}" for n in range(STABLE_STORY_COUNT))
         assert len([*own_index.scan(Exact("site", "stays"))]) == STABLE_STORY_COUNT
         assert all(own_index.get([f"stays-{n}" for n in range(STABLE_STORY_COUNT)]))

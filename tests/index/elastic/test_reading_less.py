@@ -1,6 +1,5 @@
 """The requests that a search by celebrity saves cost it neither a story nor freshness."""
 
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -13,6 +12,7 @@ from aggregator.search.collapsing import EventCollapser
 from aggregator.store.change_log import LAST_CORRECTION
 from aggregator.web.requests.dependencies import CurrentContext, seldom_cached
 from tests.support.newsroom import NOON, ODALYS
+from tests.support.paging import follow_pages
 from tests.support.stories import make_story
 from tests.support.web import get_json, make_app, make_client
 
@@ -31,14 +31,11 @@ def store(index, events, title="Odalys Merrowick opens a bakery"):
 
 
 def page_through(index, limit):
-    search = Search(Exact("celebrity", ODALYS.id), "newest", limit)
-    while True:
-        collapser = EventCollapser(search)
-        page = collapser.page(index, index.search(collapser.first_query()))
-        yield from (hit.story.id for hit in page.hits)
-        if page.next is None:
-            return
-        search = replace(search, after=page.next)
+    def fetch(after):
+        collapser = EventCollapser(Search(Exact("celebrity", ODALYS.id), "newest", limit, after))
+        return collapser.page(index, index.search(collapser.first_query()))
+
+    return (hit.story.id for page in follow_pages(fetch) for hit in page.hits)
 
 
 @pytest.mark.parametrize("ungrouped", [0, 3])

@@ -78,6 +78,11 @@ def test_a_failing_site_backs_off_to_one_crawl_a_day() -> None:
     assert hours == pytest.approx([1, 2, 4, 24, 24])
 
 
+def test_a_failure_does_not_shorten_an_interval_of_more_than_a_day() -> None:
+    week = timedelta(days=7)
+    assert CrawlBudget(0.0, LIMITS).with_backoff(NOON, week, failures=1) == NOON + week
+
+
 def test_a_crawl_in_the_quiet_hours_is_postponed_to_their_end() -> None:
     budget = CrawlBudget.from_rhythms([Rhythm()], 24.0, replace(LIMITS, quiet=QuietHours.parse("12:30-18")))
     assert budget.next_crawl(Rhythm(), NOON) == NOON + timedelta(hours=6)

@@ -83,6 +83,12 @@ def test_missing_digests_of_the_last_days_are_written_once(index: Index, config:
     assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written; the general digest has no recipient"
 
 
+def test_a_short_pause_skips_no_day(index: Index, config: Config, clock: FakeClock) -> None:
+    MAINTENANCE_JOBS["digest"](index, config, clock())
+    clock.advance(days=3)
+    assert "skipped" not in MAINTENANCE_JOBS["digest"](index, config, clock())
+
+
 def test_an_empty_digest_is_written_again_when_stories_of_its_day_have_come(
     index: Index, config: Config, clock: FakeClock
 ) -> None:

@@ -15,6 +15,7 @@ from aggregator.ranking import events as ranking
 from aggregator.ranking.candidates import DAY_BUDGET, read_stories
 from aggregator.web.views import front
 from tests.support.newsroom import NOON, ODALYS
+from tests.support.paging import follow_pages
 from tests.support.stories import make_story
 from tests.support.web import (
     HOSTILE,
@@ -137,12 +138,11 @@ def test_newest_and_the_api_keep_their_order(week: TestClient) -> None:
 def test_the_pages_of_a_period_have_every_event_once(index: Index) -> None:
     titles = [f"Singer number {n} buys a house by the sea" for n in range(170)]  # more than the ranking reads
     client = load(index, *(make_report("quay", f"house{n}", title, n / 2) for n, title in enumerate(titles)))
-    path: str | None = "/search?q=since+monday"
-    shown = []
-    while path:
-        page = get_page(client, path)
-        shown += list_headlines(page)
-        path = next((link.get("href") for link in page.cssselect("a[rel=next]")), None)
+    pages = follow_pages(
+        lambda path: get_page(client, path or "/search?q=since+monday"),
+        lambda page: page.xpath("string(//a[@rel='next']/@href)"),
+    )
+    shown = [headline for page in pages for headline in list_headlines(page)]
     assert sorted(shown) == sorted(titles)
 
 
