@@ -1,7 +1,9 @@
 """Ends a child process with its parent, so that kill -9 leaves nothing running, and collects orphans."""
 
 import ctypes
+import fcntl
 import os
+import signal
 import sys
 from contextlib import suppress
 
@@ -13,6 +15,14 @@ def signal_on_parent_exit(signal_number: int) -> None:
     """Ask Linux for a signal when the parent exits. Does nothing on other systems."""
     if sys.platform == "linux":
         ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal_number)
+
+
+def kill_on_pipe_close(descriptor: int) -> None:
+    """Ask Linux to kill this process when the other end of a pipe is closed. Nobody may write to it any more."""
+    if sys.platform == "linux":
+        fcntl.fcntl(descriptor, fcntl.F_SETOWN, os.getpid())
+        fcntl.fcntl(descriptor, fcntl.F_SETSIG, signal.SIGKILL)
+        fcntl.fcntl(descriptor, fcntl.F_SETFL, os.O_ASYNC)
 
 
 def adopt_orphans() -> None:

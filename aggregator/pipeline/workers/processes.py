@@ -5,9 +5,8 @@ a worker is killed at the wrong moment, for example by the out-of-memory killer.
 """
 
 import multiprocessing
-import pickle
 import signal
-import traceback
+import time
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
 from contextlib import suppress
@@ -20,12 +19,15 @@ from threading import Lock, Thread
 from typing import Any
 
 from aggregator.parent_exit import signal_on_parent_exit
-from aggregator.pipeline.blame import find_blamed_pipeline
+from aggregator.pipeline.workers.task_loop import end_with_command, run_tasks
 from aggregator.pipeline.workers.template import TemplateChild, TemplateProcess
 
 MAX_TASKS_PER_WORKER = 500  # a worker is then replaced, because it keeps the memory that its largest pages needed
 # One more spare worker is used for this many waiting tasks. Warming it up costs as much as reading several pages.
 BACKLOG_PER_SPARE_WORKER = 16
+FORK_SERVER_DIED = 255  # the exit code that multiprocessing then gives to its workers
+STOP_EXIT_CODES = (-signal.SIGTERM, FORK_SERVER_DIED)
+STOP_PAUSE_S = 0.1  # lets the other processes that got the same signal exit
 
 # The workers that `fork_spare_workers` has forked, and that no pool has taken yet.
 _spare_workers: "list[_WorkerProcess]" = []
@@ -70,7 +72,7 @@ class _Task:
 class ProcessPool:
     """Runs tasks in up to *count* worker processes. One thread supervises each worker, and replaces it when it dies.
 
-    The pool is thread-safe. Ctrl-C does not reach the workers.
+    The pool is thread-safe. Ctrl-C does not reach the workers. If SIGTERM ends one, its task is run again.
 
     start: is called with *arguments* in each new worker.
     template: forks the workers, which is faster. If there is none, or if it has died, *context* starts them.
@@ -147,17 +149,32 @@ class ProcessPool:
 
     def _run_task(self, number: int, task: _Task) -> None:
         try:
-            if self._is_closed:  # do not start a worker for tasks that were still queued
-                raise CancelledError
-            result = self._ensure_worker(number).run(task)
+            result = self._run_despite_stops(number, task)
         except BaseException as error:  # noqa: BLE001 - the future gets it
             # `close` kills the workers, which must not look like a crash.
             task.fail(CancelledError() if self._is_closed else error)
         else:
             task.future.set_result(result)
 
+    def _run_despite_stops(self, number: int, task: _Task) -> Any:
+        """Run a task, and repeat it if its worker is stopped from outside, which is not the task's fault.
+
+        `timeout` and service managers send SIGTERM to all processes of a command. Workers can't just ignore it, because
+        multiprocessing relies on that signal to end them when the program exits.
+        """
+        for _ in range(self._count + 1):  # the signal may also have ended all spare workers
+            try:
+                return self._ensure_worker(number).run(task)
+            except ProcessExpired as error:
+                if error.exitcode not in STOP_EXIT_CODES:
+                    raise
+            time.sleep(STOP_PAUSE_S)
+        return self._ensure_worker(number).run(task)
+
     def _ensure_worker(self, number: int) -> "_WorkerProcess":
         """Return the worker of a thread. Start a new one if it has none, or if that has died or done enough tasks."""
+        if self._is_closed:  # do not start a worker for tasks that were still queued
+            raise CancelledError
         worker = self._workers.get(number)
         if worker and worker.task_count >= MAX_TASKS_PER_WORKER:
             worker.process.kill()
@@ -205,13 +222,16 @@ class _WorkerSource:
         return limit
 
     def start(self, setup: _Task | None) -> "_WorkerProcess":
-        """Return a new worker, which runs *setup* before it is ready."""
+        """Return a new worker, which runs *setup* before it is ready. Raises ProcessExpired."""
         arguments = (setup.function, setup.arguments) if setup else ()
         connection, child_end = self.context.Pipe()
         with child_end:  # otherwise the pipe would stay open when the process dies
-            process = self.context.Process(target=_worker_main, args=(child_end, *arguments), daemon=True)
-            process.start()
-        return _WorkerProcess(process, connection)
+            process = self.context.Process(target=run_tasks, args=(child_end, *arguments), daemon=True)
+            try:
+                process.start()
+            except (EOFError, ConnectionError) as error:
+                raise ProcessExpired(FORK_SERVER_DIED) from error
+        return _WorkerProcess(process, connection, _Task(end_with_command, (), timeout_s=None))
 
 
 class _SpareSource(_WorkerSource):
@@ -245,7 +265,7 @@ class _TemplateSource(_WorkerSource):
     def start(self, setup: _Task | None) -> "_WorkerProcess":
         connection, child_end = multiprocessing.Pipe()
         with child_end, suppress(OSError):
-            process = self.template.start_worker(_worker_main, child_end)
+            process = self.template.start_worker(run_tasks, child_end)
             return _WorkerProcess(process, connection, setup)
         connection.close()
         return super().start(setup)
@@ -253,7 +273,7 @@ class _TemplateSource(_WorkerSource):
 
 @dataclass(slots=True)
 class _WorkerProcess:
-    """A process and the pipe to it. setup: the pool's first task, if the process was forked without it."""
+    """A process and the pipe to it. setup: a task to run as soon as the process has started."""
 
     process: BaseProcess | TemplateChild
     connection: Connection
@@ -265,6 +285,7 @@ class _WorkerProcess:
         self.receive(timeout_s=None)
         if self.setup:
             self.run(self.setup)
+        self.task_count = 0
 
     @property
     def has_died(self) -> bool:
@@ -298,39 +319,3 @@ class _WorkerProcess:
         self.process.kill()
         self.process.join()
         raise TimeoutError
-
-
-def _worker_main(
-    connection: Connection, start: Callable[..., None] | None = None, arguments: tuple[Any, ...] = ()
-) -> None:
-    """Run tasks until the pipe is closed."""
-    if start:
-        start(*arguments)
-    connection.send(None)  # this tells the pool that the worker has started
-    with suppress(EOFError):
-        while True:
-            function, task_arguments = connection.recv()
-            connection.send_bytes(_call_and_pickle(function, task_arguments))
-
-
-def _call_and_pickle(function: Callable[..., Any], arguments: tuple[Any, ...]) -> bytes:
-    """Call a function, and return the pickled pair (result, None), or (None, error) if it fails."""
-    try:
-        result = function(*arguments)
-        return pickle.dumps((result, None))
-    except Exception as error:  # noqa: BLE001 - the main process gets it
-        return _pickle_error(error)
-
-
-def _pickle_error(error: Exception) -> bytes:
-    """Return the pickled pair (None, error). An error that does not survive pickling becomes a RuntimeError."""
-    if find_blamed_pipeline(error):  # its traceback will be logged, but pickle leaves a traceback out
-        frames = "".join(traceback.format_tb(error.__traceback__))
-        with suppress(AttributeError, TypeError):  # a frozen dataclass refuses the note
-            error.add_note(f"Traceback in the worker process:\n{frames}")
-    with suppress(Exception):
-        message = pickle.dumps((None, error))
-        pickle.loads(message)  # some errors can be pickled, but not unpickled
-        return message
-    substitute = RuntimeError(f"{type(error).__name__}: {error}")
-    return pickle.dumps((None, substitute))

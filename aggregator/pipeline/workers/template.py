@@ -52,7 +52,8 @@ class _WorkerStart:
 class TemplateProcess:
     """Forks workers on request. Create it only if `is_safe_to_fork`, and before any file is opened.
 
-    It is thread-safe. Ctrl-C reaches neither it nor its workers, and they all end with this process.
+    It is thread-safe. Ctrl-C reaches neither it nor its workers, and SIGTERM only the workers. They all end with this
+    process.
 
     modules: it imports these when the first worker is needed, so that all workers share them.
     """
@@ -64,7 +65,9 @@ class TemplateProcess:
             end.settimeout(None)  # whatever default the program has set
         context = multiprocessing.get_context("fork")
         self._process = context.Process(target=_serve, args=(other_end, self._socket, modules))
-        mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # the new process inherits this
+        mask = signal.pthread_sigmask(
+            signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM}
+        )  # the new process inherits this
         try:
             self._process.start()
         finally:
@@ -150,6 +153,7 @@ def _fork_worker(main: Callable[[Connection], None], descriptor: int, requests: 
     def run(connection: Connection) -> None:
         requests.close()  # otherwise the command would not notice that the template has died
         signal_on_parent_exit(signal.SIGKILL)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGTERM})
         main(connection)
 
     with Connection(descriptor) as connection:

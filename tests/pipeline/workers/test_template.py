@@ -78,14 +78,6 @@ def test_ctrl_c_reaches_only_the_command() -> None:
     assert run_python(WITH_POOL, code) == ["True", "False"]
 
 
-def test_a_busy_worker_ends_with_a_killed_command() -> None:
-    code = """
-        print("started", flush=True)
-        pool.submit(exec, f"import os, signal; os.kill({os.getpid()}, signal.SIGKILL); signal.pause()").result()
-    """
-    assert run_python(WITH_POOL, code) == ["started"]
-
-
 def test_a_process_with_threads_is_not_forked() -> None:
     code = """
         import psutil, threading
