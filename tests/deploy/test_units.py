@@ -14,6 +14,7 @@ from tests.support.skipping import skip_unless_ci
 
 ROOT = Path(__file__).parents[2]
 UNITS = sorted((ROOT / "deploy" / "systemd").iterdir())
+SERVICES = [unit for unit in UNITS if unit.suffix == ".service"]
 EXEC_START_LINES = [
     line.partition("=")[2]
     for unit in UNITS
@@ -54,6 +55,20 @@ def test_a_unit_passes_systemd_analyze(unit: Path, tmp_path: Path) -> None:
     result = subprocess.run(verify, capture_output=True, text=True, check=False)
     assert result.returncode == 0
     assert result.stderr == ""
+
+
+@pytest.mark.parametrize("unit", SERVICES, ids=lambda unit: str(unit.name))
+def test_a_service_has_an_exposure_of_at_most_4(unit: Path) -> None:
+    if not shutil.which("systemd-analyze"):
+        skip_unless_ci("systemd-analyze is missing; install it (systemd)")
+    review = ["systemd-analyze", "security", "--offline=true", "--threshold=40", str(unit)]
+    result = subprocess.run(review, capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stdout
+
+
+@pytest.mark.parametrize("unit", SERVICES, ids=lambda unit: str(unit.name))
+def test_a_stop_signals_only_the_main_process(unit: Path) -> None:
+    assert "KillMode=mixed" in unit.read_text(encoding="utf-8").splitlines()
 
 
 def assert_command_accepts(name: str, options: list[str]) -> None:
