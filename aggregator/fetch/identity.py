@@ -1,6 +1,7 @@
 """The crawler's user agent."""
 
 import logging
+import re
 
 from aggregator.errors import BadSetting
 from aggregator.version import __version__
@@ -11,6 +12,10 @@ PRODUCT = "CelebrityAggregator"  # the name to write into robots.txt
 MAX_CONTACT_CHARS = 200
 # Earlier releases wrote this into each new project. Nobody can be reached there, so it counts as no contact.
 DEFAULT_CONTACT = "https://github.com/celebrity-aggregator"
+# A crawler's user agent may begin like a browser's, as in "Mozilla/5.0 (compatible; GossipDesk/1.0)".
+_BROWSER_PRODUCTS = frozenset({"mozilla", "applewebkit", "chrome", "firefox", "gecko", "mobile", "safari", "version"})
+_COMPATIBLE_PRODUCT = re.compile(r"compatible;\s*([\w.-]+)", re.IGNORECASE)
+_VERSIONED_PRODUCT = re.compile(r"[\s(;]([\w.-]+)/\d")
 
 
 def has_contact(contact: str) -> bool:
@@ -26,7 +31,10 @@ def warn_if_anonymous(contact: str) -> None:
 
 def robots_name(robots_agent: str | None, agent: str = PRODUCT) -> str:
     """The name whose rules we obey in robots.txt. robots_agent: ROBOTSTXT_USER_AGENT. agent: the User-Agent we send."""
-    return (robots_agent or agent).partition("/")[0].strip()
+    text = robots_agent or agent
+    first_name = re.split(r"[/(]", text)[0].strip()
+    names: list[str] = [first_name, *_COMPATIBLE_PRODUCT.findall(text), *_VERSIONED_PRODUCT.findall(text)]
+    return next((name for name in names if name.lower() not in _BROWSER_PRODUCTS), first_name)
 
 
 def user_agent(contact: str) -> str:
