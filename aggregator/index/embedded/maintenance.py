@@ -80,8 +80,7 @@ class EmbeddedMaintenance:
         """
         before = self._disk_usage()
         self.rebuild_fulltext(on_progress)
-        with self._open() as (storage, maintenance, _):
-            FulltextRebuilder(self._folder, storage, maintenance).remove_unused()
+        with self._open() as (_, maintenance, _):
             on_progress("compacting the database")
             is_vacuumed = not maintenance.needs_vacuum() or maintenance.vacuum()
             is_checkpointed = maintenance.checkpoint()

@@ -28,6 +28,7 @@ class FulltextRebuilder:
 
     def rebuild(self, on_progress: Callable[[str], None]) -> int:
         """Return the number of stories. Raises IndexUnavailable, and BadInput if another rebuild is running."""
+        self.remove_unused()  # first, because the new index may need that space
         with self._rebuild_lock():
             new_index = FulltextIndex(self._folder / new_folder_name())
             try:

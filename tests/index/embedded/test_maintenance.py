@@ -195,6 +195,14 @@ def test_compacting_removes_the_leftovers_of_a_killed_rebuild(folder: Path) -> N
         assert not db.execute("SELECT name FROM sqlite_master WHERE name LIKE 'rebuil%'").fetchall()
 
 
+def test_a_rebuild_first_removes_the_leftovers_of_a_killed_one(folder: Path) -> None:
+    leftover = FulltextIndex(folder / f"fulltext-v{SCHEMA}-half").folder
+    was_there = set()
+    EmbeddedMaintenance(folder).rebuild_fulltext(lambda _: was_there.add(leftover.exists()))
+    assert was_there == {False}
+    assert len([*folder.glob("fulltext-*")]) == 1
+
+
 def test_a_failed_rebuild_leaves_the_old_fulltext_index_in_use(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     before = [*folder.glob("fulltext-*")]
     with monkeypatch.context() as patch:
