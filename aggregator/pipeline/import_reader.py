@@ -113,7 +113,7 @@ class ImportReader:
 
     def _scan(self, report: tables.Warn = lambda note: None) -> Iterator[_FileRecord]:
         """Read the file from its start."""
-        return self._scan_table(report) if self._is_table else self._scan_json()
+        return self._scan_table(report) if self._is_table else self._scan_json(report)
 
     def _scan_table(self, report: tables.Warn) -> Iterator[_FileRecord]:
         guessed = {name: (name,) for name in (self._url_column, self._date_column) if name}  # so they count as used
@@ -122,8 +122,8 @@ class ImportReader:
             fields["url"] = _row_url(row)
             yield _FileRecord(f"line {row.line}", fields, row.cells, row.error)
 
-    def _scan_json(self) -> Iterator[_FileRecord]:
-        for record in json_records.read_json_records(self._path, self._is_record):
+    def _scan_json(self, report: tables.Warn) -> Iterator[_FileRecord]:
+        for record in json_records.read_json_records(self._path, self._is_record, report):
             fields = record.fields or {}
             cells = {name: _unwrap_single(value) for name, value in fields.items()}
             yield _FileRecord(f"record {record.number}", fields, cells, record.error)

@@ -1,0 +1,116 @@
+"""Finds the records in a JSON document, which may have several lists of them among other data."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+MAX_DEPTH = 3  # levels of nested objects that are searched for lists
+MAX_NAMED_PARTS = 20  # in a note
+
+IsRecord = Callable[[Mapping[str, Any]], bool]
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class _DocumentPart:
+    """A list in a document, or a single object. name: the keys that lead to it, such as "response.docs"."""
+
+    name: str
+    items: Sequence[Any]
+    is_list: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class RecordFinder:
+    """is_record: whether an object is a record rather than a container of records."""
+
+    is_record: IsRecord
+
+    def find(self, document: Any, report: Callable[[str], object]) -> list[Any]:
+        """Return the items of all parts that have records. If there is none, the document stands for its records.
+
+        report: gets a note if several parts are used, and one if a part with objects is left out.
+        """
+        parts = list(self._split(document, name="", depth=0))
+        chosen = self._choose(parts)
+        if not chosen:
+            return document if isinstance(document, list) else [document]
+        if len(chosen) > 1:
+            report(f"the records are taken from {_describe(chosen)}")
+        unused = set(parts).difference(chosen)
+        if left_out := [part for part in parts if part in unused and _has_containers(part.items)]:
+            advice = "if they have stories, import each from a file of its own"
+            report(f"parts of the file that are not used: {_describe(left_out)}; {advice}")
+        return [item for part in chosen for item in part.items]
+
+    def _split(self, value: Any, name: str, depth: int) -> Iterator[_DocumentPart]:
+        if isinstance(value, list):
+            yield from self._split_list(value, name, depth)
+        elif not isinstance(value, dict):
+            return
+        elif self.is_record(value) or depth >= MAX_DEPTH:
+            yield _DocumentPart(name, [value], is_list=False)
+        elif self._is_keyed_list(value):
+            yield from self._split_list(list(value.values()), name, depth)
+        else:
+            for key, child in value.items():
+                yield from self._split(child, f"{name}.{key}" if name else key, depth + 1)
+
+    def _split_list(self, items: list[Any], name: str, depth: int) -> Iterator[_DocumentPart]:
+        others = []
+        for number, item in enumerate(items):
+            if depth < MAX_DEPTH and self._is_section(item):
+                yield from self._split(item, f"{name}[{number}]", depth + 1)
+            else:
+                others.append(item)
+        yield _DocumentPart(name, others)
+
+    def _choose(self, parts: list[_DocumentPart]) -> list[_DocumentPart]:
+        """Return the parts with records, except for those that rather describe the file."""
+        candidates = [part for part in parts if self._has_titled_record(part.items)]
+        if not candidates:
+            candidates = [part for part in parts if any(map(self.is_record, _objects(part.items)))]
+        listed_fields = {frozenset(item) for part in candidates if part.is_list for item in _objects(part.items)}
+        if not listed_fields:
+            return candidates
+        # A single object beside a list may be the top story. If it has other fields, it is rather the feed itself.
+        return [part for part in candidates if part.is_list or frozenset(part.items[0]) in listed_fields]
+
+    def _has_titled_record(self, items: Sequence[Any]) -> bool:
+        """Return whether an item is a record even without its field `name`. Authors and sources have a URL too."""
+        return any(
+            self.is_record({key: item[key] for key in item if key.lower() != "name"}) for item in _objects(items)
+        )
+
+    def _is_keyed_list(self, value: dict[str, Any]) -> bool:
+        """Return whether an object holds records by their ids."""
+        children = _objects(list(value.values()))
+        if len(children) < len(value):
+            return False
+        return sum(map(self.is_record, children)) > max(1, len(value) / 2)
+
+    def _is_section(self, item: Any) -> bool:
+        """Return whether an item of a list only holds records, as {"section": "Film", "stories": […]} does."""
+        if isinstance(item, list):
+            return self._has_titled_record(item)
+        if not isinstance(item, dict) or self.is_record(item):
+            return False
+        if any(isinstance(value, str) and value.startswith("http") for value in item.values()):
+            return False  # it may be a story with links to related ones
+        return any(isinstance(value, list) and self._has_titled_record(value) for value in item.values())
+
+
+def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:
+    return [item for item in items if isinstance(item, dict)]
+
+
+def _has_containers(items: Sequence[Any]) -> bool:
+    return any(isinstance(item, dict | list) and item for item in items)
+
+
+def _describe(parts: Sequence[_DocumentPart]) -> str:
+    descriptions = []
+    for part in parts[:MAX_NAMED_PARTS]:
+        name = repr(part.name[:60]) if part.name else "the outer list"
+        descriptions.append(f"{name} ({len(part.items):,})")
+    rest = " and others" if len(parts) > MAX_NAMED_PARTS else ""
+    return ", ".join(descriptions) + rest

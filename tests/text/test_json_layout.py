@@ -1,0 +1,63 @@
+"""Finding the records of a JSON document."""
+
+import pytest
+from hypothesis import given, strategies
+
+from aggregator.text.json_layout import RecordFinder
+
+BOAT, JURY, ALBUM = ({"title": key, "url": f"https://quay.example/{key}"} for key in ("boat", "jury", "album"))
+SOURCE = {"name": "Quay", "url": "https://quay.example/"}
+BROKEN = {"title": "Ferry"}
+
+
+def find(document):
+    """Return the records, and the notes as one text."""
+    notes = []
+    finder = RecordFinder(lambda fields: "url" in fields and ("title" in fields or "name" in fields))
+    return finder.find(document, notes.append), "\n".join(notes)
+
+
+@pytest.mark.parametrize(
+    "document",
+    [
+        {"top": [BOAT], "empty": [], "pages": [1, 2], "film": [JURY, ALBUM]},
+        {"top": BOAT, "sections": {"film": {"items": [JURY, ALBUM]}}},
+        {"sections": [{"name": "Top", "items": [BOAT]}, {"name": "Film", "items": [JURY, ALBUM]}]},
+        [[BOAT], [JURY, ALBUM]],
+        {"1": BOAT, "2": JURY, "3": ALBUM},
+    ],
+)
+def test_the_records_of_all_sections_are_found(document):
+    records, notes = find(document)
+    assert records == [BOAT, JURY, ALBUM]
+    assert "not used" not in notes
+
+
+@pytest.mark.parametrize("document", [{"top": [BROKEN, BOAT], "film": [JURY]}, {"1": BROKEN, "2": BOAT, "3": JURY}])
+def test_a_broken_record_is_returned_with_its_neighbours(document):
+    assert find(document)[0] == [BROKEN, BOAT, JURY]
+
+
+@pytest.mark.parametrize("other", [[SOURCE, SOURCE], [BROKEN], {**JURY, "generator": "x"}, {"a": {"b": {"c": [JURY]}}}])
+def test_a_part_that_is_left_out_is_named(other):
+    records, notes = find({"other": other, "items": [BOAT]})
+    assert records == [BOAT]
+    assert "not used: 'other" in notes
+
+
+def test_a_story_is_not_replaced_by_its_related_links():
+    story = {"title": "Ferry", "href": "https://quay.example/ferry", "related": [BOAT]}
+    assert find([story]) == ([story], "")
+
+
+@given(
+    strategies.recursive(
+        strategies.sampled_from([BOAT, SOURCE, BROKEN, None]),
+        lambda inner: strategies.lists(inner) | strategies.dictionaries(strategies.sampled_from("abc"), inner),
+        max_leaves=12,
+    )
+)
+def test_no_record_is_repeated_or_dropped_without_a_note(document):
+    records, notes = find(document)
+    dropped = str(document).count(BOAT["url"]) - str(records).count(BOAT["url"])
+    assert dropped == 0 or (dropped > 0 and "not used" in notes)
