@@ -38,7 +38,8 @@ class Subscription:
 def read_opml(body: bytes, warn: Callable[[str], object] = log.warning) -> tuple[Subscription, ...]:
     """The first MAX_FEEDS feeds of an OPML file, including those in folders, without duplicates.
 
-    *warn* is called if there are more. Raises BadInput if the file is too large, is not OPML, or has no HTTP feed.
+    *warn* is called if there are more, and for each entry that is skipped.
+    Raises BadInput if the file is too large, is not OPML, or has no HTTP feed.
     """
     check_list_size(len(body))
     text = decode(body, {}).lstrip("\ufeff \t\r\n")
@@ -46,13 +47,18 @@ def read_opml(body: bytes, warn: Callable[[str], object] = log.warning) -> tuple
         raise BadInput("the list of feeds is not OPML; export an OPML file from your feed reader")
     start = text.lower().find("<opml")  # skips the prolog, which may declare another charset or entities
     xml = b'<?xml version="1.0" encoding="utf-8"?>' + text[start:].encode("utf-8", "replace")
-    document, homes = listparser.parse(xml), _read_homes(xml)
+    document = listparser.parse(xml)
+    outlines = _read_outlines(xml)
+    homes = _find_homes(outlines)
     feeds: dict[str, Subscription] = {}
     for feed in document.feeds:
         url = absolute_url(str(feed.url), "")
         if url and (key := feed_key(url)):
             title = " ".join(str(feed.get("title") or "").split())
             feeds.setdefault(key, Subscription(title[:MAX_TITLE_CHARS], url, homes.get(key, ""), is_feed_title=True))
+    for outline in outlines:
+        if feed_key(_get_url(outline, "xmlurl")) not in feeds:
+            warn(_describe_skipped(outline))
     if not feeds:
         raise BadInput("the list of feeds has no http or https URL; export it again from your feed reader")
     return limit_feeds(tuple(feeds.values()), warn)
@@ -75,16 +81,42 @@ def limit_feeds(feeds: tuple[Subscription, ...], warn: Callable[[str], object]) 
     return feeds[:MAX_FEEDS]
 
 
-def _read_homes(xml: bytes) -> dict[str, str]:
-    """The htmlUrl of each feed, by `feed_key`. listparser leaves it out."""
+def _read_outlines(xml: bytes) -> list[dict[str, str]]:
+    """The attributes of each entry that is meant as a feed or a link, by their names in lower case."""
     root = etree.fromstring(fix_entities(xml), etree.XMLParser(recover=True, resolve_entities=False))
+    outlines = []
+    for element in root.iter(etree.Element) if root is not None else ():
+        outline = {str(name).lower(): str(value) for name, value in element.items()}
+        is_meant_as_feed = _find_address(outline) or outline.get("type", "").lower() in ("rss", "atom")
+        is_folder = len(element) > 0 and not outline.get("xmlurl")
+        if is_meant_as_feed and not is_folder:
+            outlines.append(outline)
+    return outlines
+
+
+def _find_homes(outlines: Iterable[dict[str, str]]) -> dict[str, str]:
+    """The htmlUrl of each feed, by `feed_key`. listparser leaves it out."""
     homes = {}
-    for outline in root.iter(etree.Element) if root is not None else ():
-        urls = {str(name).lower(): absolute_url(str(value), "") or "" for name, value in outline.items()}
-        key, home = feed_key(urls.get("xmlurl", "")), urls.get("htmlurl", "")
+    for outline in outlines:
+        key, home = feed_key(_get_url(outline, "xmlurl")), _get_url(outline, "htmlurl")
         if key and feed_key(home):
             homes[key] = strip_credentials(home)
     return homes
+
+
+def _get_url(outline: dict[str, str], attribute: str) -> str:
+    return absolute_url(outline.get(attribute, ""), "") or ""
+
+
+def _find_address(outline: dict[str, str]) -> str:
+    return outline.get("xmlurl") or outline.get("url") or outline.get("htmlurl", "")
+
+
+def _describe_skipped(outline: dict[str, str]) -> str:
+    title = outline.get("text") or outline.get("title")
+    details = [repr(strip_credentials(text)[:MAX_TITLE_CHARS]) for text in (title, _find_address(outline)) if text]
+    name = " at ".join(details) or "an entry without a name"
+    return f'skipped {name}: a feed needs type="rss" and an xmlUrl of the form https://news.example/feed'
 
 
 def is_opml(body: bytes) -> bool:

@@ -98,3 +98,24 @@ def test_feed_scheme_urls_are_converted_to_http() -> None:
     )
     feeds = read_opml(f"<opml><body>{outlines}</body></opml>".encode())
     assert [entry.feed for entry in feeds] == ["https://quay.example/rss", "http://port.example/rss"]
+
+
+@pytest.mark.parametrize(
+    "attributes",
+    [
+        'type="rss"',
+        'xmlUrl="ftp://ada:secret@b.example.com/feed"',
+        'xmlUrl="/feed"',
+        'xmlUrl="" htmlUrl="https://b.example.com/"',
+        'type="link" url="https://b.example.com/feed"',
+        'type="source" xmlUrl="https://b.example.com/list"',
+    ],
+)
+def test_a_feed_that_is_skipped_is_named(attributes: str) -> None:
+    sound = '<outline text="Quay" xmlUrl="https://a.example.com/feed?a=1&b=2"/>'
+    body = f'<opml><body><outline text="Folder">{sound * 2}<outline text="Pier" {attributes}/></outline></body></opml>'
+    warnings: list[str] = []
+    assert len(read_opml(body.encode(), warnings.append)) == 1
+    (warning,) = warnings
+    assert warning.startswith("skipped 'Pier'")
+    assert "secret" not in warning
