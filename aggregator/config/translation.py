@@ -5,6 +5,7 @@ The results are plain text, which a template escapes like any other value. Babel
 need it.
 """
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -58,13 +59,14 @@ def with_colon(label: str) -> str:
     return gettext("%(label)s:", label=label)
 
 
-def format_full_date(day: date) -> str:
-    """Return a day in the form "Friday, 20 November 2026"."""
+def format_full_date(day: date, *, with_ordinal: bool = True) -> str:
+    """Return a day in the form "Friday, 20 November 2026". with_ordinal: see `_add_ordinal`."""
     if get_language() == ENGLISH:
         return f"{day:%A}, {day.day} {day:%B %Y}"
     from babel.dates import format_date
 
-    return format_date(day, "full", locale=get_language())
+    text = format_date(day, "full", locale=get_language())
+    return _add_ordinal(text) if with_ordinal else text
 
 
 def format_day_and_month(day: date) -> str:
@@ -73,7 +75,12 @@ def format_day_and_month(day: date) -> str:
         return f"{day.day} {day:%B}"
     from babel.dates import format_skeleton
 
-    return format_skeleton("MMMMd", day, locale=get_language())
+    return _add_ordinal(format_skeleton("MMMMd", day, locale=get_language()))
+
+
+def _add_ordinal(day: str) -> str:
+    """Write the first of a month as the language does, as in "1er janvier". Babel's patterns have no ordinals."""
+    return re.sub(r"\b1\b", gettext("1"), day)
 
 
 def _format_count(count: int) -> str:

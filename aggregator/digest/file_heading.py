@@ -23,8 +23,8 @@ _TITLES: Mapping[Format, str] = {
 
 def read_language(text: str, source: FileSource) -> str:
     """Return the language in which a file names its day, or that of its source if this is not exactly one."""
-    lower_text = text.lower()
-    languages = [language for language, day in _spell_first_day(source).items() if day.lower() in lower_text]
+    patterns = _make_day_patterns(source)
+    languages = [language for language, pattern in patterns.items() if re.search(pattern, text, re.IGNORECASE)]
     return languages[0] if len(languages) == 1 else source.language
 
 
@@ -33,7 +33,7 @@ def read_title(text: str, source: FileSource) -> str:
     edition = source.edition
     if not edition.watch or source.form not in _TITLES:
         return edition.watch_title
-    spellings = "|".join(map(re.escape, _spell_first_day(source).values()))
+    spellings = "|".join(_make_day_patterns(source).values())
     match = re.search(_TITLES[source.form].format(day=f"(?i:{spellings})"), text)
     if match is None:
         return edition.watch_title
@@ -42,13 +42,15 @@ def read_title(text: str, source: FileSource) -> str:
     return edition.watch_title if is_same else title
 
 
-def _spell_first_day(source: FileSource) -> dict[str, str]:
-    """Return the day with which the heading begins, by language."""
-    spellings = {}
+def _make_day_patterns(source: FileSource) -> dict[str, str]:
+    """Return a pattern for the day with which the heading begins, by language. Earlier releases wrote no ordinals."""
+    day = source.edition.start.date()
+    patterns = {}
     for language in list_digest_languages():
         with use_language(language):
-            spellings[language] = format_full_date(source.edition.start.date())
-    return spellings
+            spellings = (format_full_date(day), format_full_date(day, with_ordinal=False))
+        patterns[language] = "|".join(map(re.escape, spellings))
+    return patterns
 
 
 def _unescape(printed: str, form: Format) -> str:

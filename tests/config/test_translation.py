@@ -55,6 +55,7 @@ def test_each_message_is_translated_with_all_its_placeholders(catalogue):
         english = message.id[0] if message.pluralizable else message.id
         for translation in message.string if message.pluralizable else [message.string]:
             assert translation, english
+            translation = translation.replace("un’altra", "%(num)s altra")  # Italian spells this number out
             assert list_placeholders(translation) == list_placeholders(english), english
 
 

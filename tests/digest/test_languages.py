@@ -7,7 +7,10 @@ from datetime import date
 import pytest
 from lxml import etree
 
+from aggregator.config.translation import format_day_and_month, format_full_date, use_language
 from aggregator.digest import ItemUpdate, render
+from aggregator.digest.file_heading import read_language
+from aggregator.digest.file_sources import FileSource
 from aggregator.digest.later_headlines import LaterHeadline
 from aggregator.digest.quotes import CreditedQuote
 from aggregator.digest.redaction import redact_edition
@@ -101,3 +104,31 @@ def test_a_template_of_the_project_may_assign_to_an_underscore(tmp_path):
     (tmp_path / "digest.html.jinja").write_text(template, encoding="utf-8")
     page = render(EDITION, "html", templates_dir=tmp_path, language="de")
     assert xpath(page, "string(//footer)").endswith("Zeitzone: UTC. Freitag, 20. November 2026")
+
+
+@pytest.mark.parametrize(
+    ("language", "day", "expected"),
+    [("fr", 1, "1er mai"), ("fr", 21, "21 mai"), ("it", 1, "1º maggio"), ("pt", 1, "1º de maio"), ("de", 1, "1. Mai")],
+)
+def test_only_the_first_of_a_month_is_an_ordinal(language, day, expected):
+    with use_language(language):
+        assert format_day_and_month(date(2026, 5, day)) == expected
+        assert f" {expected} " in format_full_date(date(2026, 5, day))
+
+
+@pytest.mark.parametrize("heading", ["Dimanche 1er novembre 2026", "Dimanche 1 novembre 2026"])
+def test_the_language_of_a_file_is_recognised_with_and_without_the_ordinal(heading):
+    edition = replace(EDITION, first_day=date(2026, 11, 1))
+    assert read_language(heading, FileSource(edition, "text", "")) == "fr"
+
+
+def test_the_words_of_outlets_do_not_inherit_the_language_of_the_digest():
+    page = etree.HTML(render(FULL_EDITION, "html", language="fr"))
+    assert page.xpath("//blockquote")
+    assert not page.xpath("(//blockquote | //li/a)[not(@lang)]")
+    feed = etree.XML(render(FULL_EDITION, "atom", language="fr").encode())
+    assert {title.xpath("lang('fr')") for title in feed.iterfind("{*}entry/{*}title")} == {False}
+
+
+def test_no_line_of_french_text_can_break_at_a_quotation_mark_or_a_colon():
+    assert "rapporté\u00a0: «\u00a0Nein.\u00a0»" in render(FULL_EDITION, "text", language="fr")
