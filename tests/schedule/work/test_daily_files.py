@@ -15,6 +15,7 @@ from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.takedown.forget import take_down
 from aggregator.schedule.work.digests import NotSent, write_and_send
+from aggregator.watch.digest_log import DigestLog
 from aggregator.watch.digests import DigestService
 from tests.support.backends import temporary_index
 from tests.support.durations import DAY
@@ -216,3 +217,29 @@ def test_the_files_and_messages_survive_a_power_cut(
     write_and_send(desk.index, config, NEXT_MORNING)
     assert disk.find_losses(config.digest_dir) == []
     assert disk.find_losses(tmp_path / "sent") == []
+
+
+def test_the_summary_names_a_delivery_that_was_cut_off_until_it_is_repeated(desk: Subscriber) -> None:
+    desk.index.put([QUAY])
+    log = DigestLog(desk.index, "digest", desk.config.digest_to[0])
+    log.record_start(FRIDAY, "id", NEXT_MORNING, resend=False, ignore_backoff=False)
+    for _ in range(2):
+        assert f"digest of {FRIDAY} not yet sent to" in run_job(desk)
+    assert "not yet" not in run_job(desk, 1)
+    assert run_job(desk, 1) == NOTHING_TO_DO
+
+
+def test_the_summary_names_a_delivery_that_waits_for_its_retry(desk: Subscriber) -> None:
+    desk.index.put([QUAY])
+    desk.folder.touch()
+    with pytest.raises(NotSent):
+        run_job(desk)
+    assert "the last attempt failed" in run_job(desk)
+
+
+def test_the_summary_names_a_watch_in_its_quiet_hours_if_it_has_news(desk: Subscriber) -> None:
+    desk.watch(pace="digest", quiet="00:00-12:00")
+    desk.index.put([QUAY])
+    run_job(desk)
+    assert run_job(desk).endswith("(the watch is in its quiet hours)")
+    assert "not yet" not in run_job(desk, 1)
