@@ -20,6 +20,7 @@ from aggregator.index.forwarding import delete_dead_ends
 from aggregator.operations.disks import nearest_existing
 from aggregator.query.nodes import And, Between, Exact, Not, Or, any_of
 from aggregator.query.visibility import including_hidden
+from aggregator.text.part_files import delete_abandoned_parts
 
 log = logging.getLogger(__name__)
 BATCH = 500  # stories deleted in one call
@@ -76,6 +77,7 @@ def delete_old_runs(config: Config, now: datetime, *, dry_run: bool = False) -> 
     """Apply ARCHIVE_DAYS, which needs no free space. Returns the number of files and their size in bytes."""
     if not dry_run:
         delete_leftovers(config.archive_dir)
+        delete_abandoned_parts(config.digest_dir)
     if not config.archive_days:
         return 0, 0
     cutoff = now - timedelta(days=config.archive_days)

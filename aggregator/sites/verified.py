@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from aggregator.errors import BadInput
-from aggregator.text.files import replace_file
+from aggregator.text.files import open_replacement
 
 
 def verified_dates_path(home: Path) -> Path:
@@ -30,7 +30,7 @@ def save_verified_dates(home: Path, dates: Mapping[str, str]) -> None:
     path = verified_dates_path(home)
     text = json.dumps({"verified": {**load_verified_dates(home), **dates}}, indent=1, sort_keys=True) + "\n"
     try:
-        with replace_file(path) as temporary:
-            temporary.write_text(text, encoding="utf-8")
+        with open_replacement(path) as file:
+            file.write(text.encode())
     except OSError as error:
         raise BadInput(f"cannot write {str(path)!r} ({error.strerror}); make its directory writable") from error

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from aggregator.errors import BadInput
+from aggregator.text.part_files import create_part_file
 
 STDIN = Path("-")
 GZIP_MAGIC = b"\x1f\x8b"
@@ -36,14 +37,23 @@ def save(path: Path, pieces: Iterable[str] | bytes) -> None:
         return
     with report_write_errors(path, _ADVICE), ExitStack() as stack:
         with report_write_errors(path, "choose another path"):
-            temporary = stack.enter_context(replace_file(path))
-        with temporary.open("wb") as file:
-            is_compressed = isinstance(pieces, bytes) and pieces.startswith(GZIP_MAGIC)
-            if path.suffix.lower() == GZIP_SUFFIX and not is_compressed:
-                with gzip.GzipFile(path.stem, "wb", fileobj=file, mtime=0) as compressed:
-                    _write(compressed, pieces)
-            else:
-                _write(file, pieces)
+            file = stack.enter_context(open_replacement(path))
+        is_compressed = isinstance(pieces, bytes) and pieces.startswith(GZIP_MAGIC)
+        if path.suffix.lower() == GZIP_SUFFIX and not is_compressed:
+            with gzip.GzipFile(path.stem, "wb", fileobj=file, mtime=0) as compressed:
+                _write(compressed, pieces)
+        else:
+            _write(file, pieces)
+
+
+@contextmanager
+def open_replacement(path: Path, *, mode: int = 0o666) -> Iterator[BinaryIO]:
+    """Do what `replace_file` does, but yield the open file. On an SMB share, its lock keeps other handles out."""
+    make_folder(path.parent)
+    with create_part_file(path, mode) as file:
+        yield file
+        file.flush()
+        move_durably(Path(file.name), path)
 
 
 @contextmanager
@@ -53,9 +63,12 @@ def replace_file(path: Path, *, mode: int = 0o666, temporary: Path | None = None
     If the block raises, the file is deleted and *path* stays as it was. Missing folders are created.
 
     mode: the permissions, to which the umask applies.
-    temporary: a fixed name for the file, if the caller must recognise what a killed process has left.
+    temporary: a fixed name for the file, if the caller must recognise what a killed process has left. It is not locked.
     """
-    temporary = temporary or path.with_name(f".{path.name[:50]}.{os.urandom(6).hex()}.part")
+    if temporary is None:
+        with open_replacement(path, mode=mode) as file:
+            yield Path(file.name)
+        return
     make_folder(path.parent)
     temporary.unlink(missing_ok=True)
     temporary.touch(mode, exist_ok=False)

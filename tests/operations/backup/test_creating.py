@@ -113,10 +113,11 @@ def test_a_backup_that_fails_leaves_nothing(
     assert [path.name for path in folder.iterdir()] == [".lock"]
     with pytest.raises(BadInput, match="no backup found"):
         find_latest_backup(folder)
-    (folder / "killed.part").mkdir()
+    (folder / "20261124T020000Z.part").mkdir()
+    (folder / "mine.part").mkdir()
     backup = create_backup(index, config, folder, NOW)
     assert find_latest_backup(folder) == backup.path
-    assert not [*folder.glob("*.part")]
+    assert [*folder.glob("*.part")] == [folder / "mine.part"]
 
 
 def test_a_second_concurrent_backup_is_rejected(data_dir: Path, config: Config, index: Index, tmp_path: Path) -> None:
