@@ -57,6 +57,7 @@ class Takedown:
     shared: its URLs that other stories have had too. checksums: recognise it at a new URL; see `post_checksums`.
     at, by, reason: when it was taken down, by whom, and why.
     lifted, lifted_by, lifted_why: the same for undoing it. `lifted` is None while the takedown is in force.
+    is_unfinished: no try has removed everything yet. Earlier releases didn't record this.
     """
 
     what: str
@@ -70,6 +71,7 @@ class Takedown:
     lifted_why: str = ""
     shared: SharedUrls | None = field(default=None, kw_only=True)
     checksums: tuple[str, ...] = field(default=(), kw_only=True)
+    is_unfinished: bool = field(default=False, kw_only=True)
 
     @property
     def key(self) -> str:

@@ -21,7 +21,12 @@ from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.target import unblock_pages
-from aggregator.operations.takedown.unfinished import delete_unfinished
+from aggregator.operations.takedown.unfinished import (
+    delete_unfinished,
+    find_unfinished_try,
+    format_finishing_command,
+    list_abandoned,
+)
 from aggregator.pipeline.crawl import site_names
 from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.query.nodes import Exact
@@ -70,6 +75,8 @@ def forget_stories(
             return
         if not dry_run:
             ask_confirmation(f"permanently delete {takedown.what}?", yes)
+            if find_unfinished_try(index, takedown):
+                print_message("finishing an earlier takedown, which keeps its date, user and reason")
         _apply_takedown(config, index, takedown, dry_run)
 
 
@@ -146,10 +153,13 @@ def _site_exists(config: Config, index: Index, site: str) -> bool:
 
 def _print_takedowns(index: Index, clock: Clock) -> None:
     takedowns = list(load_takedowns(index))
+    abandoned_keys = {takedown.key for takedown in list_abandoned(index, clock.now)}
     for takedown in takedowns:
         cells = [format_time(takedown.at, clock), takedown.by, takedown.what, takedown.reason]
         if takedown.lifted:
             cells.append(f"(lifted {format_day(takedown.lifted, clock)} by {takedown.lifted_by})")
+        elif takedown.key in abandoned_keys:
+            cells.append(f"(unfinished; run `{format_finishing_command(takedown)}`)")
         print_lines(["  ".join(map(sanitize, cells)).rstrip()])
     if not takedowns:
         print_message("there are no takedowns")

@@ -1,16 +1,71 @@
-"""Remembers the stories of a site that was taken down, until the alerts and digests are clean.
+"""Keeps track of the takedowns that have not removed everything yet.
 
-The stories leave the index first. Without this record, a second try would not know what to look for.
+A takedown is stored as unfinished before it deletes anything, and holds a lease while it runs. That of a site also has
+a record of its stories until the alerts and digests are clean. The stories leave the index first, so without this
+record, a second try would not know what to look for.
 """
 
-from collections.abc import Collection
+import shlex
+from collections.abc import Collection, Iterator
+from contextlib import closing, contextmanager, suppress
+from datetime import datetime
 from hashlib import blake2b
 
+from aggregator.index import takedowns
 from aggregator.index.base import Index
-from aggregator.store.entries import StoreEntry
+from aggregator.index.takedowns import Takedown, load_takedowns
+from aggregator.store import lease
+from aggregator.store.entries import StoreEntry, update_entry
+from aggregator.store.keeper import LeaseKeeper
+from aggregator.text.printable import sanitize
 
 KIND = "unfinished-takedown"
 IDS_PER_ENTRY = 500
+
+
+def list_abandoned(index: Index, now: datetime) -> list[Takedown]:
+    """Return the takedowns in force that were cut off or have failed, and that no process is working on."""
+    unfinished = _list_unfinished(index)
+    running = lease.active_leases(index, now)
+    return [takedown for takedown in unfinished if _lease_key(takedown) not in running]
+
+
+def find_unfinished_try(index: Index, takedown: Takedown) -> Takedown | None:
+    """Return the unfinished takedown of the same story or site, if there is one."""
+    return next((earlier for earlier in _list_unfinished(index) if earlier.key == takedown.key), None)
+
+
+def format_finishing_command(takedown: Takedown) -> str:
+    """Return the shell command that finishes a takedown."""
+    return f"aggregator forget {shlex.quote(sanitize(takedown.what))} --yes"
+
+
+@contextmanager
+def mark_running(index: Index, takedown: Takedown) -> Iterator[None]:
+    """Hold the lease of a takedown. It locks nobody out: after a power cut, a new try must not have to wait for it."""
+    key = _lease_key(takedown)
+    if earlier := index.get_entry(lease.KIND, key):
+        index.delete_entry(lease.KIND, key, earlier.version)
+    with closing(LeaseKeeper(lease.LeaseManager(index), on_lost=lambda _: None)) as keeper:
+        with suppress(lease.LeaseHeld):
+            keeper.acquire(key)
+        yield
+
+
+def mark_finished(index: Index, takedown: Takedown) -> None:
+    """Record that nothing is left. If the takedown was lifted in the meantime, it stays lifted."""
+    change = {"is_unfinished": False}
+    update_entry(index, takedowns.KIND, takedown.key, lambda entry: {**entry.value, **change} if entry else None)
+
+
+def _list_unfinished(index: Index) -> list[Takedown]:
+    recorded_sites = {entry.value["site"] for entry in index.list_entries(KIND)}  # all that earlier releases have left
+    in_force = [takedown for takedown in load_takedowns(index) if not takedown.lifted]
+    return [takedown for takedown in in_force if takedown.is_unfinished or takedown.what in recorded_sites]
+
+
+def _lease_key(takedown: Takedown) -> str:
+    return f"takedown {takedown.key}"
 
 
 def load_unfinished(index: Index, site: str) -> set[str]:
