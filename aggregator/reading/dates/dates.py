@@ -8,8 +8,9 @@ from itertools import chain, islice
 from math import log2
 from typing import NamedTuple
 
-from aggregator.model import Story
+from aggregator.model import PRINTED_DATE_SOURCES, Story
 from aggregator.reading.dates import datelines, utc_offset
+from aggregator.reading.dates.completion import find_feed_time
 from aggregator.reading.dates.datelines import MARKED_CONFIDENCE, PENALTY, PRINTED_CONFIDENCE, DateLine
 from aggregator.reading.dates.day_order import MAX_CLOCK_SKEW, parse_page_date
 from aggregator.reading.dates.expressions import RELATIVE_DATE
@@ -97,8 +98,8 @@ def _declared_lines(declared: Iterable[FieldCandidate]) -> Iterator[DateLine]:
 
 def _url_and_feed_lines(reading: Reading) -> Iterator[DateLine]:
     yield from datelines.dates_in_url(reading.page.url, URL_CONFIDENCE)
-    if listed := reading.page.listed or (reading.page.headline and reading.page.headline.published):
-        yield DateLine(str(to_utc(listed)), "feed", FEED_CONFIDENCE)
+    if listed := find_feed_time(reading):
+        yield DateLine(str(listed), "feed", FEED_CONFIDENCE)
 
 
 @cached_per_page
@@ -148,7 +149,7 @@ def _find_correction(best: DateCandidate, reading: Reading) -> tuple[DateCandida
 
 def _find_majority(best: DateCandidate, external: Sequence[DateCandidate], reading: Reading) -> DateCandidate | None:
     """The best candidate of another day on which more kinds of source agree: metadata, text, URL and feed."""
-    if best.line.source not in ("time", "text") and all(_is_same_day(best, other) for other in external):
+    if best.line.source not in PRINTED_DATE_SOURCES and all(_is_same_day(best, other) for other in external):
         return None  # the usual case, which needs no printed date to be parsed
     printed = (line for line in _header_lines(reading) if not line.is_updated and line.confidence >= PRINTED_CONFIDENCE)
     voters = [*_parse(_declared_lines(reading.structured.published), reading), *external, *_parse(printed, reading)]
@@ -163,7 +164,7 @@ def _find_majority(best: DateCandidate, external: Sequence[DateCandidate], readi
 
 
 def _source_kind(line: DateLine) -> str:
-    if line.source in ("time", "text"):
+    if line.source in PRINTED_DATE_SOURCES:
         return "printed"
     return line.source if line.source in ("url", "feed") else "metadata"
 

@@ -6,8 +6,9 @@ from datetime import timedelta
 from functools import partial
 from urllib.parse import urlsplit
 
+from aggregator.reading.dates.completion import parse_printed_date
 from aggregator.reading.page import Reading, cached_per_page
-from aggregator.text.date_parsing import ParsedDate, parse_date, to_utc
+from aggregator.text.date_parsing import ParsedDate, to_utc
 
 MAX_CLOCK_SKEW = timedelta(hours=26)  # a local time that is read as UTC may seem this far in the future
 RECENT = timedelta(days=7)
@@ -23,7 +24,7 @@ def parse_page_date(text: str, reading: Reading) -> tuple[ParsedDate | None, boo
     # The template prints the date, and its language may not be the story's.
     declared = (tag.value[:2] for tag in reading.structured.languages[:1])
     languages = tuple(dict.fromkeys(code.lower() for code in (*declared, reading.story.language or "en")))
-    parse = partial(parse_date, text, reading.page.fetched, languages=languages)
+    parse = partial(parse_printed_date, text, reading, languages)
     if not NUMERIC_DATE.search(text):
         return parse(), True
     is_day_first = _is_day_first(languages, reading)

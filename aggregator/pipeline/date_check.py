@@ -1,0 +1,40 @@
+"""Keeps a recheck from moving a story's date only because time has passed.
+
+"Today at 6 PM" and "2 hours ago" give another date at each fetch, and the first fetch was the closest to the truth.
+"""
+
+from dataclasses import replace
+
+from aggregator.drops import Drop
+from aggregator.model import PRINTED_DATE_SOURCES, Page, Story
+from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
+from aggregator.revisions.merge import SAME_TEXT_SHARE
+from aggregator.revisions.substitutes import share_of_known_words
+
+
+async def keep_stored_date(stored: Story, new: Story, page: Page, pool: ReaderPool) -> Story:
+    """Return the new story, with the stored date if its page would have given another date at the first fetch."""
+    first_fetch = min((fetch.at for fetch in stored.fetches), default=stored.fetched)
+    if new.fetched <= first_fetch or not _may_have_drifted(stored, new):
+        return new
+    try:
+        at_first_fetch = await pool.read(replace(page, fetched=first_fetch))
+    except (Drop, UnreadablePage):
+        return new
+    if at_first_fetch.published == new.published:  # the outlet has corrected the date, or we read it better
+        return new
+    return replace(
+        new,
+        published=stored.published,
+        published_source=stored.published_source,
+        published_confidence=stored.published_confidence,
+        published_precision=stored.published_precision,
+        published_offset=stored.published_offset,
+    )
+
+
+def _may_have_drifted(stored: Story, new: Story) -> bool:
+    """Return whether about the same text has another printed date. Today's horoscope has a new date by right."""
+    if new.published_source not in PRINTED_DATE_SOURCES or stored.published in (None, new.published):
+        return False
+    return share_of_known_words(stored.body, new.body) >= SAME_TEXT_SHARE
