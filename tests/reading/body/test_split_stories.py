@@ -1,0 +1,36 @@
+"""A story is read whole, even if advertisements divide it into several boxes."""
+
+from itertools import pairwise
+
+import pytest
+
+from tests.support.pages import BODY, PARAGRAPHS, extract_story, make_article
+
+TEXTS = [f"{paragraph} That was on day {day}." for day in (1, 2, 3) for paragraph in PARAGRAPHS]
+BOXES = (
+    "<div class='row'><div class='article__body'><div class='words'>{text}</div></div></div>",
+    "<div class='article-body'>{text}</div>",
+    "<section class='part part-{number}'><div class='entry-content'>{text}</div></section>",
+)
+
+
+@pytest.mark.parametrize("box", BOXES)
+@pytest.mark.parametrize("opening", ["", "<h2>The next day</h2>", "<p>It rained.</p>"])
+@pytest.mark.parametrize("cuts", [(1,), (9,), (14,), (9, 12), (13, 14)])
+def test_a_story_continues_after_an_advertisement(box: str, opening: str, cuts: tuple[int, ...]) -> None:
+    parts = ["".join(f"<p>{text}</p>" for text in TEXTS[start:end]) for start, end in pairwise((0, *cuts, None))]
+    boxes = [box.format(text=opening + part, number=number) for number, part in enumerate(parts)]
+    story = extract_story(make_article("", before=f"<div>{'<div>Advertisement</div>'.join(boxes)}</div>"))
+    assert [line for line in story.body.split("\n\n") if line in TEXTS] == TEXTS
+
+
+def test_a_box_of_another_kind_does_not_continue_the_story() -> None:
+    other = "Glitter Post has been printed in the same shed by the harbour for forty years, and is read in ten lands."
+    text = "".join(f"<p>{text}</p>" for text in TEXTS)
+    markup = f"<div class='article-body'>{text}</div><div class='house'><p>{other}</p></div>"
+    assert other not in extract_story(make_article("", before=markup)).body
+
+
+def test_a_paragraph_with_an_ampersand_in_an_address_is_kept() -> None:
+    paragraph = "<p>She said that seats are sold at seats.example/?tour=7&amp;region=north from Friday.</p>"
+    assert "?tour=7&region=north" in extract_story(make_article(paragraph + BODY)).body
