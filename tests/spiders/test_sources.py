@@ -298,3 +298,28 @@ def test_the_setting_limits_the_pages_of_a_listing(runner: CrawlRunner, site: Mo
         following = f'<a href="/news?page={number + 1}">Next</a>'
         site.add_listing("/news" if number == 1 else f"/news?page={number}", f"/story/{number}", extra_html=following)
     assert len(runner.crawl({"listings": (site.url("/news"),)}, [site.address], LISTING_DEPTH=2).pages) == 2
+
+
+def test_a_sidebar_of_recent_posts_does_not_end_a_listing(runner: CrawlRunner, site: MockSite) -> None:
+    def publish(*recent: str) -> None:
+        for number in (1, 2, 3):
+            path = "/news" if number == 1 else f"/news?page={number}"
+            site.add_listing(path, f"/story/{number}", *recent, extra_html=f'<a href="?page={number + 1}">Next</a>')
+
+    spec = {"listings": (site.url("/news"),)}
+    publish("/story/1", "/story/2")
+    assert len(runner.crawl(spec, [site.address]).pages) == 3
+    site.requests.clear()
+    publish("/story/4", "/story/1")
+    assert runner.crawl(spec, [site.address]).paths == ["/story/4"]
+    assert not site.statuses("/news?page=3")
+
+
+def test_a_home_page_leads_to_the_list_of_all_posts(runner: CrawlRunner, site: MockSite) -> None:
+    spec = {"listings": (site.add_listing("/", "/story/1", extra_html='<a href="/blog">All Posts →</a>'),)}
+    site.add_listing("/blog", "/story/1", "/story/2", extra_html='<a href="/blog/page/2">Next</a>')
+    site.add_listing("/blog/page/2", "/story/3")
+    assert len(runner.crawl(spec, [site.address]).pages) == 3
+    site.requests.clear()
+    runner.crawl(spec, [site.address])
+    assert [path for path, _ in site.requests if path != "/robots.txt"] == ["/", "/blog"]

@@ -39,11 +39,13 @@ class LinkCounts:
     """stories: the story links in a document. unknown: those that were not yet in the page log.
 
     dates: of the stories, but no later than when each was first seen, because some feeds renew their dates.
+    new: the stories that were unknown before this crawl, even if another document has listed them since.
     """
 
     stories: int = 0
     unknown: int = 0
     dates: tuple[datetime, ...] = ()
+    new: int = 0
 
 
 class LinkRecorder:
@@ -57,6 +59,7 @@ class LinkRecorder:
         self._dry_run = dry_run
         self.found: dict[str, DiscoveredStory] = {}
         self.rejected: set[str] = set()
+        self._new_urls: set[str] = set()
         self._spider = spider
         self._run = run
         self._now = now
@@ -80,7 +83,9 @@ class LinkRecorder:
         records.update((url, self.found[url].record) for url in stories if url in self.found)
         first_seen = {url: record.first_seen for url, record in records.items()}
         dates = (min(link.published or self._now, first_seen[url], self._now) for url, link in stories.items())
-        return LinkCounts(len(stories), len(unknown), tuple(dates))
+        self._new_urls.update(record.url for record in unknown)
+        new_urls = self._new_urls.intersection(stories)
+        return LinkCounts(len(stories), len(unknown), tuple(dates), len(new_urls))
 
     def is_recent(self, link: Link) -> bool:
         """Whether a link is undated, or within the site's `max_age_days`."""

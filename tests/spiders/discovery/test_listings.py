@@ -87,3 +87,19 @@ def test_garbage_has_no_links(body: bytes) -> None:
 def test_a_page_may_start_with_an_xml_declaration() -> None:
     page = b'<?xml version="1.0" encoding="iso-8859-1"?><html><body><a href="/a-story">Caf\xe9</a></body></html>'
     assert parse_listing(page, URL).links == (Link("https://www.example.com/a-story", None, "Caf\u00e9"),)
+
+
+@pytest.mark.parametrize(
+    ("path", "links", "next_url"),
+    [
+        ("/", "<a href='/old'>Archive</a><a href='/blog'>See all posts</a>", "https://glint.example/blog"),
+        ("/", "<a href='/old'>the archive</a>", "https://glint.example/old"),
+        ("/", "<a href='/blog'>All posts</a><a href='/older'>Older posts</a>", "https://glint.example/older"),
+        ("/", "<a href='https://other.example/blog'>All posts</a><a href='#top'>All posts</a>", None),
+        ("/royals/", "<a href='/blog'>All posts</a>", None),
+        ("/tv/", "<a href='/blog'>All posts</a>", None),
+        ("/?page=3", "<a href='/blog'>All posts</a>", None),
+    ],
+)
+def test_only_a_home_page_without_a_next_page_leads_to_all_posts(path: str, links: str, next_url: str | None) -> None:
+    assert parse_listing(f"<body>{links}</body>".encode(), f"https://glint.example{path}").next == next_url

@@ -134,6 +134,7 @@ def test_shipped_sites_claim_only_their_own_section_of_a_newspaper() -> None:
         "https://www.express.co.uk/celebrity-news/1/a": "express",
         "https://www.nine.com.au/property/a.html": "",
         "https://www.nine.com.au/entertainment/celebrity/a.html": "ninehoney",
+        "https://www.nine.com.au/lifestyle/royals/a.html": "ninehoney",
         "https://economia.uol.com.br/a.htm": "",
         "https://hugogloss.uol.com.br/tv/a": "hugogloss",
         "https://noticiasdatv.uol.com.br/noticia/a": "noticiasdatv",
