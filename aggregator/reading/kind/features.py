@@ -10,9 +10,12 @@ from urllib.parse import urlsplit
 from lxml import etree, html
 
 from aggregator.reading.byline.name_kinds import is_common_words, is_person
+from aggregator.reading.kind.post_index import is_post_index
 from aggregator.reading.markup.blocks import count_words
 from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Reading, cached_per_page
+from aggregator.reading.titles import site_names
+from aggregator.text.printable import comparison_key
 
 STORY_TYPE = re.compile(r"(?!Tech)\w*Article|BlogPosting|\w*Re(?:port|cipe|view)|article(?:\.news)?|post|blog|news")
 # Markers of pages that are not stories. The first word of a name is the kind of page. The second says what is searched:
@@ -37,11 +40,12 @@ _MARKER_PATTERNS = {
     r"(?:^|/)(?:[^/?-]+-){0,3}[^/?-]*\?(?:[^\d&]*&)*(?:page|paged|seite|pagina)=\d+(?:&\D*)?$",
     "service path": r"/(?:services?|solutions?|platform|use-cases?|about(?:-us)?|contact(?:-us)?|careers|jobs|"
     r"programs?|plans?|why-us|industries|company|testimonials?|certificates?|login|signin|register|subscribe)[/?.]",
+    "site path": r"(?:/about|^(?:/en|/pages?)?/(?:about|contact)(?:-us|-me)?)(?:(?:/index)?\.html?)?\?$",
     "legal path": r"/(?:privacy(?:-policy)?|terms(?:-of-\w+)?|cookie-policy|imprint|impressum|datenschutz\w*|agb|"
     r"mentions-legales|aviso-legal|note-legali)(?:\.\w+)?\?",
 }
 MARKERS = {name: re.compile(pattern, re.I | re.M) for name, pattern in _MARKER_PATTERNS.items()}
-DECISIVE_MARKERS = frozenset({"listing path", "legal path"})  # no story has such a URL
+DECISIVE_MARKERS = frozenset({"listing path", "site path", "legal path"})  # no story has such a URL
 MIN_HEADLINE_SPACES = 3  # a link with fewer names a person or a thing
 MAX_LINKED_SHARE = 0.2  # of a body; 3 of 1,057 real stories have more in linked headlines
 STORY_PATH = re.compile(
@@ -52,6 +56,7 @@ STORY_PATH = re.compile(
 SHORT_SLUG = re.compile(r"(?:^|/)(?!.*\d{3})(?:[^/?_-]*[_-]){0,2}[^/?_-]*\?")  # up to three words, and no id
 # A name, perhaps followed by "latest news, pictures and videos".
 TOPIC_TITLE = re.compile(r"(?P<name>\S+?(?: \S+?){0,3}?)(?:\W+(?:latest|news)\b(?:\W+\w+){0,8})?", re.I)
+ABOUT_TITLE = re.compile(r"about(?: us| me| this (?:site|blog)| (?P<name>.+))?", re.I)
 MIN_TOPIC_TEASERS = 4
 MAX_WORDS_PER_TEASER = 75  # in the body of a topic page
 COUNTED_TAGS = ("button", "code", "figure")
@@ -70,6 +75,10 @@ def page_features(reading: Reading, title: str, body: str, text: str) -> Mapping
     words = body.lower().split()
     tens_of_words = max(1, len(words)) / 10
     is_unsigned = not (is_declared or reading.story.authors or reading.story.published)
+    is_profile = (is_unsigned and title in body and is_person(title)) or _is_about_page(reading, title)
+    is_dated_post = reading.page.listed or (is_declared and reading.structured.published)
+    has_short_slug = bool(SHORT_SLUG.search(path))
+    is_index = has_short_slug and not is_dated_post and is_post_index(reading, title, body)
     return {
         "story type": float(is_declared),
         "website type": float("website" in declared_types(reading)),
@@ -77,10 +86,10 @@ def page_features(reading: Reading, title: str, body: str, text: str) -> Mapping
         "other host": float("host" in marked_in),
         "other path": float("path" in marked_in),
         "another kind": float(bool(markers & DECISIVE_MARKERS) or ("type" in marked_in and not is_declared)),
-        "profile": float((is_unsigned and title in body and is_person(title)) or _is_topic_page(reading, title, body)),
-        "linked headlines": float(_has_linked_headlines(reading.tree, body)),
+        "profile": float(is_profile or is_index or _is_topic_page(reading, title, body)),
+        "linked headlines": float(is_index or _has_linked_headlines(reading.tree, body)),
         "story path": float(bool(STORY_PATH.search(path))),
-        "short slug": float(bool(SHORT_SLUG.search(path))),
+        "short slug": float(has_short_slug),
         **{f"{tag}s": log1p(tag_counts[tag]) for tag in COUNTED_TAGS},
         "text share": min(1.0, len(body) / max(1, len(text))),
         "paragraph": log1p(len(body) / (body.count("\n\n") + 1)),
@@ -116,6 +125,14 @@ def is_declared_story(reading: Reading) -> bool:
 def visible_text(element: html.HtmlElement) -> str:
     """All text of an element, with whitespace collapsed."""
     return cast(str, NORMALISED_TEXT(element))
+
+
+def _is_about_page(reading: Reading, title: str) -> bool:
+    """Whether an undated page is called "About us" or the like, or "About" and the name of its site."""
+    about = ABOUT_TITLE.fullmatch(title)
+    if about is None or reading.story.published:
+        return False
+    return not about["name"] or comparison_key(about["name"]) in site_names(reading)
 
 
 def _is_topic_page(reading: Reading, title: str, body: str) -> bool:

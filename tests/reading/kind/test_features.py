@@ -28,7 +28,7 @@ def extract_features(
         ("/impressum", "legal path"),
         ("/docs/knots", "documentation path"),
         ("/threads/knots.17/", "forum path"),
-        ("/about-us/", "service path"),
+        ("/company/about-us/", "service path"),
     ],
 )
 def test_the_url_path_marks_a_non_story(path: str, name: str) -> None:
