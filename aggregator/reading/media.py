@@ -10,6 +10,7 @@ from lxml import etree, html
 from aggregator.model import Media, MediaKind
 from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Reading
+from aggregator.reading.structured import is_portrait_or_logo
 from aggregator.reading.surroundings import PageOutline, page_outline
 from aggregator.text.urls import join_url
 
@@ -167,6 +168,8 @@ def _box_with_image(caption: html.HtmlElement) -> html.HtmlElement | None:
 
 def _is_decoration(image: html.HtmlElement) -> bool:
     """Whether an image is an avatar, an icon, or invisible."""
+    if image.get("itemprop") == "image" and is_portrait_or_logo(image):
+        return True
     parent = image.getparent()
     hints = f"{image.get('class')} {parent.get('class')} {parent.get('href')}"
     return bool(DECORATION_HINT.search(hints) or TINY_OR_HIDDEN_STYLE.search(image.get("style") or ""))
