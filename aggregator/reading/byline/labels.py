@@ -5,9 +5,10 @@ from functools import lru_cache
 from itertools import pairwise
 from unicodedata import normalize
 
-from aggregator.reading.byline.name_kinds import has_given_name
+from aggregator.reading.byline.name_kinds import has_given_name, is_common_words, is_person
 from aggregator.reading.data import any_of, word_set
 from aggregator.reading.dates.expressions import ABSOLUTE_DATE
+from aggregator.text.named_times import MONTH
 
 AUTHOR_LABEL = re.compile(
     rf"""^\W* (?:
@@ -25,7 +26,8 @@ AS_TOLD_TO = re.compile(r".*\bas told to\s+(?=[^\W\d_])", re.IGNORECASE | re.DOT
 PART_SEPARATOR = re.compile(r"(\s*[|•●—–;\n\t]\s*|\s[·/-]\s)")
 LABEL_END = re.compile(r"(?:\b(?:by|von|par|por|door|av|af|di)|[:：])$", re.IGNORECASE)
 ROLE_WITH_COLON = re.compile(r"[^\W\d_]{3,}\s?[:：]")
-STOP_WORDS = word_set("bylines", "after the names")
+WEEKDAYS = word_set("bylines", "weekdays")
+STOP_WORDS = word_set("bylines", "after the names") | WEEKDAYS
 STOP_PREFIXES = ("illustrat", "photo", "publi")
 BEFORE_STOP_WORD = word_set("bylines", "may precede those")
 BUTTON_FIRST_WORDS = word_set("bylines", "first word of a button")
@@ -45,6 +47,8 @@ BARE_URL = re.compile(r"^[\w-]+(?:\.[\w-]+)*\.[a-z]{2,}/\S*$")
 INVISIBLE_CHARACTER = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufe0f\ufeff]")
 CONTROL_OR_EMOJI = re.compile("[\x00-\x08\x7f\u2600-\u27bf\U0001f000-\U0001faff]")
 EMAIL_HANDLE_OR_SMILEY = re.compile(r"\S+@\S+\.\w+|(?<!\w)@\w+|(?<=\s)[:;]-?\)")
+AUTHOR_JOINER = re.compile(r" (?:and|&) ")  # after a comma, "Sunday Lantern" is the outlet
+DAY_AFTER_WEEKDAY = re.compile(rf"(?:(?:{MONTH}\.?|at) )?\d", re.IGNORECASE)
 DIGIT = re.compile(r"\d")
 
 
@@ -114,10 +118,22 @@ def _cut_after_names(part: str) -> str:
     words = part.split()
     keys = [word.strip(".,:()").lower() for word in words]
     for index, (key, next_key) in enumerate(pairwise((*keys, ""))):
-        if _ends_names(key, next_key):
+        if _ends_names(key, next_key) and not (key in WEEKDAYS and _is_part_of_name(words, index)):
             has_preposition = index > 0 and keys[index - 1] in BEFORE_STOP_WORD
             return " ".join(words[: index - 1 if has_preposition else index])
     return part
+
+
+def _is_part_of_name(words: list[str], index: int) -> bool:
+    """Whether the weekday at this index is a name, as in "Sunday Okwuosa" and "Ada Friday", and starts no date."""
+    following = " ".join(words[index + 1 : index + 3])
+    if DAY_AFTER_WEEKDAY.match(following):
+        return False
+    before = AUTHOR_JOINER.split(" ".join([*words[:index], ""]))[-1].split()
+    if len(before) > 1:  # the name is complete without it
+        return False
+    name = " ".join([*before, *words[index:]][:2]).rstrip(",")
+    return "," not in name and is_person(name) and not is_common_words(name)
 
 
 def _ends_names(word: str, next_word: str) -> bool:

@@ -6,11 +6,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from lxml import html
 
 from aggregator.reading.byline.authors import COLONS, parse_names
-from aggregator.reading.byline.labels import DIGIT, strip_labels
+from aggregator.reading.byline.labels import DIGIT, WEEKDAYS, strip_labels
 from aggregator.reading.byline.name_kinds import PARTICLES, WORD, has_given_name, is_common_words, is_person
 from aggregator.reading.byline.text_runs import MAX_NAMES_CHARS, NAME_JOINERS, TOPIC_URL, BylineCandidate, TextRun
 from aggregator.reading.dates.expressions import find_date_expressions
 from aggregator.reading.markup.blocks import INLINE, short_text
+from aggregator.reading.markup.names import HEADINGS
 from aggregator.reading.surroundings import MIN_PARAGRAPH_CHARS, PageOutline
 
 CONFIDENCE = 0.45
@@ -77,9 +78,18 @@ def _find_header_names(runs: Sequence[TextRun], outline: PageOutline, title: str
         if follows_other_label or TOPIC_URL.search(run.holder.get("href", "")):
             continue
         names = _parse_bare_names(run.words)
-        if names and not any(map(is_in_title, names)):
+        if names and not any(map(is_in_title, names)) and not _is_in_contents(run.words, outline):
             names_by_index[index] = names
     return names_by_index
+
+
+def _is_in_contents(text: str, outline: PageOutline) -> bool:
+    """Whether a text is in a table of contents: a link to a part of a page has it, and so has a subheading."""
+    page = outline.elements[0]
+    links = (link for link in page.iter("a") if link.get("href", "").partition("#")[2])
+    if not any(text in short_text(link, MAX_LINE_CHARS) for link in links):
+        return False
+    return any(text in short_text(heading, MAX_LINE_CHARS) for heading in page.iter(*HEADINGS))
 
 
 def _is_date(run: TextRun) -> bool:
@@ -130,6 +140,8 @@ def _parse_bare_names(text: str) -> tuple[str, ...]:
     authors, has_label = strip_labels(text)
     first_part = authors.partition("|")[0].strip()
     if has_label or not first_part[:1].isupper():
+        return ()
+    if not WEEKDAYS.isdisjoint(first_part.lower().split()):  # "Sunday Roundup" is a column
         return ()
     names = parse_names(first_part)
     if first_part != text and not all(is_person(name) and has_given_name(name) for name in names):
