@@ -13,7 +13,7 @@ from aggregator.fetch.content_signals import AI_INPUT
 from aggregator.model import Citation, Thread, ThreadEvent
 from aggregator.operations.publisher_signals import PublisherSignals
 from aggregator.programs.ai_input import WITHHELD_NOTE
-from aggregator.programs.news import NewsIndex, read_event_caveats
+from aggregator.programs.news import NewsIndex, list_name_notes, read_event_caveats
 from aggregator.programs.story import Story
 from aggregator.ranking.caveats import Caveat
 from aggregator.revisions.marks import story_marks
@@ -76,7 +76,8 @@ class AssistantTools:
         """
         person = self._index.celebrity(name, limit=10)
         stories = self._describe(person.stories)
-        return _response(**person.to_dict() | {"total": person.stories.total, "stories": stories})
+        found = {"total": person.stories.total, "notes": list(person.stories.notes), "stories": stories}
+        return _response(**person.to_dict() | found)
 
     def event(self, id: str) -> dict[str, Any]:
         """An event: its stories in time order, who credits whom, and what each outlet wrote about its sources.
@@ -104,8 +105,10 @@ class AssistantTools:
 
     def threads(self, since: str = "1 week ago", celebrity: str = "", limit: int = 5) -> dict[str, Any]:
         """The big running stories, such as a court case or a divorce. celebrity: a name. limit: at most 10."""
-        threads = self._index.threads(since or None, (celebrity,) if celebrity else (), max(1, min(limit, MAX_THREADS)))
-        return _response(threads=list(map(self._describe_thread, threads)))
+        names = (celebrity,) if celebrity else ()
+        threads = self._index.threads(since or None, names, max(1, min(limit, MAX_THREADS)))
+        notes = list(list_name_notes(self._index, names))
+        return _response(notes=notes, threads=list(map(self._describe_thread, threads)))
 
     def thread(self, id: str) -> dict[str, Any]:
         """Related stories: the main events of a running story, newest first. id: the `thread` of a story."""

@@ -3,7 +3,8 @@
 import dataclasses
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 
 from luqum import tree
@@ -53,6 +54,7 @@ class ParsedQuery:
     has_operators: the query uses AND, OR, NOT or +.
     has_informal_operators: all of those were typed in another form, such as a lowercase "or".
     hyphenated: the words that were typed as part of a compound, such as "co" and "star".
+    guesses: the id of the person who was guessed, for each such word in a field.
     """
 
     node: Node
@@ -60,6 +62,7 @@ class ParsedQuery:
     has_operators: bool = False
     has_informal_operators: bool = False
     hyphenated: frozenset[str] = dataclasses.field(default=frozenset(), compare=False)
+    guesses: Mapping[str, str] = dataclasses.field(default_factory=dict, compare=False)
 
 
 class _QueryTooComplex(Exception):
@@ -93,7 +96,8 @@ def parse(text: str, lookup: Lookup | None = None) -> ParsedQuery:
     has_informal_operators = has_operators and not _has_operators(text)
     hyphenated = frozenset(word for compound in _COMPOUND.findall(normalized) for word in compound.split("-"))
     unique_notes = tuple(dict.fromkeys(notes))
-    return ParsedQuery(node or Everything(), unique_notes, has_operators, has_informal_operators, hyphenated)
+    node = node or Everything()
+    return ParsedQuery(node, unique_notes, has_operators, has_informal_operators, hyphenated, builder.guesses)
 
 
 def _has_operators(text: str) -> bool:
@@ -123,6 +127,7 @@ class _TreeBuilder:
         self._lookup = lookup
         self._term_count = self._name_count = 0
         self.notes: list[str] = []
+        self.guesses: dict[str, str] = {}
 
     def build(self, text: str) -> Node | None:
         """Raises ParseError or _QueryTooComplex, and ArithmeticError or ValueError for a malformed number."""
@@ -143,7 +148,8 @@ class _TreeBuilder:
             case tree.BaseOperation():
                 return _join_and([self._convert(part, field, depth + 1) for part in item.operands])
             case tree.Not() | tree.Prohibit():
-                excluded = _unless_stop_words(self._convert(item.a, field, depth + 1))
+                with self._excluding():
+                    excluded = _unless_stop_words(self._convert(item.a, field, depth + 1))
                 return Not(excluded) if excluded else None
             case tree.Plus():
                 return self._convert(item.a, field, depth + 1)
@@ -155,6 +161,16 @@ class _TreeBuilder:
             case tree.SearchField():
                 return self._convert_field(item, depth + 1)
         return self._convert_leaf(item, field)
+
+    @contextmanager
+    def _excluding(self) -> Iterator[None]:
+        """Guess no person within the block, because a wrong guess would hide stories."""
+        lookup = self._lookup
+        self._lookup = dataclasses.replace(lookup, interpret_word=None)
+        try:
+            yield
+        finally:
+            self._lookup = lookup
 
     def _exempt_names(self, item: tree.BaseOperation) -> Iterator[tree.Item]:
         """Yield the operands. If one is a name or a phrase, the terms that it adds are taken off the count again."""
@@ -274,7 +290,8 @@ class _TreeBuilder:
             case tree.BaseGroup():
                 return self._convert_keyword(name, item.expr, depth + 1)
             case tree.Not() | tree.Prohibit():
-                excluded = self._convert_keyword(name, item.a, depth + 1)
+                with self._excluding():
+                    excluded = self._convert_keyword(name, item.a, depth + 1)
                 return Not(excluded) if excluded else None
             case tree.UnknownOperation() if _is_one_name(name, item):
                 return self._resolve(name, " ".join(map(_unquote, item.operands)))
@@ -291,6 +308,8 @@ class _TreeBuilder:
         self._count_terms(value.size)
         if value.note:
             self.notes.append(value.note)
+        if value.guess:
+            self.guesses[text] = value.guess
         return value.node
 
 

@@ -40,7 +40,7 @@ from aggregator.report.sections import (
     ReportStory,
     SubjectKind,
 )
-from aggregator.report.subjects import Topic, find_printed_title, find_topic
+from aggregator.report.subjects import MeantPerson, Topic, find_printed_title, find_topic, find_word_subjects
 from aggregator.revisions.marks import story_marks
 from aggregator.search.analytics.timeline import Unit, choose_chart_unit, count_over_time
 from aggregator.search.lookup import NEAREST, find_name, find_unlisted_name, resolve_names
@@ -77,13 +77,15 @@ def find_unknown_name(name: str, index: Index) -> UnknownName | None:
     return None
 
 
-ReportSubject = str | UnknownName | Topic  # a string is the id of a person
+ReportSubject = str | MeantPerson | UnknownName | Topic  # a string is the id of a person
 
 
 def find_subjects(name: str, gazetteer: Gazetteer, index: Index, *, means_people: bool = False) -> list[ReportSubject]:
     """What a typed name stands for. Empty if neither the gazetteer nor a story has it. See `find_topic`."""
     if topic := find_topic(name, gazetteer, means_people=means_people):
         return [topic]
+    if subjects := find_word_subjects(name, gazetteer, index, means_people=means_people):
+        return [*subjects]
     if id_groups := resolve_names(name, gazetteer):
         return [person_id for ids in id_groups for person_id in ids]
     printed = find_printed_title(name, gazetteer, index) or find_unknown_name(name, index)
@@ -170,6 +172,8 @@ def _to_subject(person: ReportSubject, gazetteer: Gazetteer, index: Index) -> _S
     if isinstance(person, Topic):
         queries = (person.query, person.about, person.about)
         return _Subject(person.id, person.name, person.people, *queries, person.note, person.kind, person.text)
+    if isinstance(person, MeantPerson):
+        return replace(_to_subject(person.id, gazetteer, index), note=sanitize(person.note))
     if isinstance(person, UnknownName):
         name = sanitize(person.name)
         found = find_unlisted_name(name, gazetteer, index)

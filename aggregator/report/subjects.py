@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from rapidfuzz import fuzz
 
+from aggregator.errors import UnknownPerson
 from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Group
@@ -21,6 +22,7 @@ from aggregator.query.nodes import (
 from aggregator.query.parser import parse
 from aggregator.report.sections import SubjectKind
 from aggregator.search.lookup import NEAREST, resolve_names
+from aggregator.search.one_word import interpret_word
 from aggregator.text.printable import sanitize
 
 MIN_SIMILARITY = 85  # 0..100; most titles are a little like some name
@@ -50,6 +52,34 @@ class Topic:
         if self.people:
             return all_of(self.query, any_of(Exact("about", id) for id in self.people))
         return in_headline(self.query)
+
+
+@dataclass(frozen=True, slots=True)
+class MeantPerson:
+    """A listed person for whom one word was taken. note: says so."""
+
+    id: str
+    note: str
+
+
+def find_word_subjects(
+    name: str, gazetteer: Gazetteer, index: Index, *, means_people: bool
+) -> list[MeantPerson | Topic]:
+    """Return the people whom one word means in a search, if any.
+
+    If the stories don't decide among several, the word may still be a title. Otherwise this raises UnknownPerson.
+    """
+    meaning = interpret_word(name, gazetteer, index)
+    if meaning is None:
+        return []
+    may_be_title = not means_people and not resolve_names(name, gazetteer)
+    if meaning.ids:
+        advice = " For a title, use --title, or quotation marks on the page." if may_be_title else ""
+        return [MeantPerson(id, meaning.note + advice) for id in meaning.ids]
+    title = title_topic(name)
+    if may_be_title and _has_stories(index, title.query):
+        return [replace(title, note=f"{title.note} {meaning.note}")]
+    raise UnknownPerson(meaning.note)
 
 
 def title_topic(title: str) -> Topic:

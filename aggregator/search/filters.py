@@ -10,7 +10,8 @@ from aggregator.people import Gazetteer
 from aggregator.query.keywords import KEYWORDS
 from aggregator.query.nodes import ExactField, Node, all_of
 from aggregator.query.site_addresses import PATH_NOTE, has_path
-from aggregator.search.lookup import build_filters, find_name, parse_time_range
+from aggregator.search.lookup import build_filters, parse_time_range
+from aggregator.search.one_word import find_searched_name
 from aggregator.text.days import Clock
 
 
@@ -68,7 +69,7 @@ def resolve_filters(
             nodes += build_filters({cast(ExactField, field): values}, index)
             continue
         for name in values:
-            found = find_name(name, gazetteer(), index, is_about=field == "about")
+            found = find_searched_name(name, gazetteer(), index, is_about=field == "about")
             if found is None:
                 raise unknown_name_error(name)
             nodes.append(found.query)

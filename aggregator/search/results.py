@@ -60,6 +60,7 @@ class SearchResult:
     partial_ids: the hits that match only parts of the query. They come last.
     complete: if there are partial matches, the search without them. It has counts, but no hits.
     untagged: see `SearchRequest.counts_untagged`. Each also has a note.
+    guesses: see `ParsedQuery`.
     """
 
     response: IndexResponse
@@ -73,6 +74,7 @@ class SearchResult:
     partial_ids: frozenset[str] = frozenset()
     complete: "SearchResult | None" = None
     untagged: tuple[UntaggedHeadlines, ...] = ()
+    guesses: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def counted(self) -> "SearchResult":

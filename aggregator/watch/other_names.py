@@ -7,6 +7,7 @@ from aggregator.people import Gazetteer
 from aggregator.query.nodes import Node
 from aggregator.query.unknown_names import is_full_name, match_name_as_printed
 from aggregator.search.lookup import find_unlisted_name, match_listed_name, remove_possessive
+from aggregator.search.namesakes import offer_id
 
 
 class OtherNames:
@@ -19,6 +20,7 @@ class OtherNames:
 
     def __init__(self, gazetteer: Callable[[], Gazetteer], saved_names: Collection[str], index: Index | None) -> None:
         self.unlisted_names: set[str] = set()
+        self._refused_names: set[str] = set()
         self._gazetteer = gazetteer
         self._saved_names = saved_names
         self._index = index
@@ -30,9 +32,16 @@ class OtherNames:
         if listed := match_listed_name(name, self._gazetteer(), is_about=is_about):
             return listed
         if name not in self._saved_names and not self._is_printed(name):
+            self._refused_names.add(name)
             return None
         self.unlisted_names.add(name)
         return match_name_as_printed(remove_possessive(name), is_about=is_about)
+
+    def offer_ids(self, refusal: str) -> str:
+        """Return the message that refuses the query, with an id to use in place of each refused word."""
+        for name in sorted(self._refused_names):
+            refusal = offer_id(refusal, name, self._gazetteer(), self._index)
+        return refusal
 
     def _is_printed(self, name: str) -> bool:
         return self._index is not None and find_unlisted_name(name, self._gazetteer(), self._index) is not None

@@ -1,4 +1,4 @@
-"""A name that `search --celebrity` accepts is accepted by watches, digests, reviews and pages too."""
+"""An unlisted name that `search --celebrity` accepts is accepted by watches, digests, reviews and pages too."""
 
 from contextlib import closing
 from datetime import timedelta
@@ -55,10 +55,15 @@ def test_a_watch_takes_an_unlisted_name(run, index, query, slugs):
     assert find_titles(index, "one", index) == {TITLES[slug] for slug in slugs}
 
 
-@pytest.mark.parametrize("word", ["Kwabzoo", "Odalys", "tour"])
+@pytest.mark.parametrize("word", ["Kwabzoo", "tour"])
 def test_a_watch_refuses_a_word_that_the_search_refuses(run, word):
     assert run("search", "--celebrity", word).returncode == 1
     assert "can't be saved" in run("watch", "add", "one", f"about:{word}", "--to", "feed").stderr
+
+
+def test_a_watch_refuses_a_word_whose_person_the_search_guesses(run):
+    assert "taken for Odalys Merrowick" in run("search", "--celebrity", "Odalys").stderr
+    assert "can't be saved" in run("watch", "add", "one", "about:Odalys", "--to", "feed").stderr
 
 
 def test_a_watch_outlives_its_stories(run, index):

@@ -1,14 +1,17 @@
 """Resolves names on the command line to people in the gazetteer."""
 
+from contextlib import closing
 from functools import cached_property
 
 from aggregator.config import Config
-from aggregator.errors import BadInput, UnknownPerson
+from aggregator.errors import AggregatorError, BadInput, UnknownPerson
+from aggregator.index import open_configured_index
 from aggregator.model import Person
 from aggregator.people import load
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.spelling.fold import fold_names, key
 from aggregator.search.lookup import resolve_names
+from aggregator.search.namesakes import list_namesake_ids, offer_id
 
 MAX_NAME_CHARS = 100  # of a name that is repeated in an error message
 MAX_PARTIAL_MATCHES = 20
@@ -51,7 +54,7 @@ class PersonLookup:
         """An error that suggests similar names."""
         similar = self.similar_names(name)
         hint = f"did you mean {' or '.join(similar)}?" if similar else "add the person with `aggregator people add`"
-        return UnknownPerson(f"unknown celebrity {name[:MAX_NAME_CHARS]!r}; {hint}")
+        return UnknownPerson(self._offer_id(f"unknown celebrity {name[:MAX_NAME_CHARS]!r}; {hint}", name))
 
     def require_people(self, name: str) -> tuple[Person, ...]:
         """Like `find_people`, but raises UnknownPerson if there are none."""
@@ -84,9 +87,21 @@ class PersonLookup:
         people = self.require_people(name)
         if len(people) > 1:
             ids = ", ".join(person.id for person in people)
-            raise BadInput(f"{name[:MAX_NAME_CHARS]!r} matches {len(people)} people; use one of the ids {ids}")
+            refusal = f"{name[:MAX_NAME_CHARS]!r} matches {len(people)} people; use one of the ids {ids}"
+            raise BadInput(self._offer_id(refusal, name))
         return people[0]
 
     def similar_names(self, name: str) -> tuple[str, ...]:
         """Names in the gazetteer that are spelled similarly, closest first."""
         return self.gazetteer.nearest(name, MAX_SUGGESTIONS)
+
+    def _offer_id(self, refusal: str, name: str) -> str:
+        """See `offer_id`. The list of people can be edited without an index, so none is created or required."""
+        folder = self._config.embedded_dir
+        if (folder and not folder.exists()) or not list_namesake_ids(name, self.gazetteer):
+            return refusal
+        try:
+            with closing(open_configured_index(self._config)) as index:
+                return offer_id(refusal, name, self.gazetteer, index)
+        except AggregatorError:
+            return refusal

@@ -25,7 +25,7 @@ from aggregator.report import (
 )
 from aggregator.report.building import ReportSubject, find_subjects
 from aggregator.report.periods import close_period, find_last_complete_range
-from aggregator.report.subjects import title_topic
+from aggregator.report.subjects import MeantPerson, title_topic
 from aggregator.text.days import Clock
 from aggregator.text.files import save
 
@@ -141,6 +141,8 @@ def _find_subjects(people: list[str], celebrities: list[str], names: PersonLooku
     for name in (*people, *celebrities):
         if not (found := find_subjects(name, names.gazetteer, index, means_people=name in celebrities)):
             raise _unknown_subject_error(name, names)
+        if isinstance(found[0], MeantPerson):
+            print_message(f"note: {found[0].note}")
         subjects += found
     return subjects
 

@@ -1,4 +1,4 @@
-"""Lookup tables over all names in the gazetteer. They take half a second to build, so `people.cache` stores them."""
+"""Lookup tables over all names in the gazetteer. They take a second or more to build, so `people.cache` stores them."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
@@ -37,6 +37,7 @@ class Spellings:
     one_word_names, multi_word_names: the candidates for spelling correction. They are lines of UTF-8, which load ten
     times faster than a table.
     korean_names: the joined syllables of a Korean name → the name.
+    ids_by_name_part: a first name or a surname → everybody whose main name has it.
     """
 
     forms: Mapping[str, str]
@@ -54,6 +55,7 @@ class Spellings:
     one_word_names: bytes
     multi_word_names: bytes
     korean_names: Mapping[str, str] = field(default_factory=dict)
+    ids_by_name_part: Mapping[str, PersonIds] = field(default_factory=dict)
 
 
 def get_spellings(gazetteer: Gazetteer) -> Spellings:
@@ -92,11 +94,11 @@ def _build_spellings(gazetteer: Gazetteer) -> Spellings:
     well_known: dict[str, Outline] = {}
     names: list[str] = []
     alias_counts: list[tuple[str, int]] = []
-    canonical_indexes: list[int] = []  # into `names`; bands are left out
+    canonical_indexes: dict[str, int] = {}  # into `names`, by id; bands are left out
     latest_birth_year = 0
     for person in iter_outlines(gazetteer.entries):
         if not person.is_band:
-            canonical_indexes.append(len(names))
+            canonical_indexes[person.slug] = len(names)
         names.extend(person.names)
         alias_counts.append((person.slug, len(person.names)))
         latest_birth_year = max(latest_birth_year, person.born)
@@ -107,7 +109,7 @@ def _build_spellings(gazetteer: Gazetteer) -> Spellings:
 
     folded = fold_names(names)
     forms = map_variants(names, folded)
-    split_names = [split_name(names[index], folded[index]) for index in canonical_indexes]
+    split_names = [split_name(names[index], folded[index]) for index in canonical_indexes.values()]
     surnames = dict.fromkeys(surname for _, surname in split_names if surname)
     ids_by_alias = _index_aliases(alias_counts, map(single_spaced, folded))
     alias_keys = map(single_spaced, folded)
@@ -137,6 +139,7 @@ def _build_spellings(gazetteer: Gazetteer) -> Spellings:
         one_word_names=_encode_unique_lines(one_word_names),
         multi_word_names=_encode_unique_lines(name for name in all_names if " " in name),
         korean_names=korean_names,
+        ids_by_name_part=_index_name_parts(canonical_indexes, split_names),
     )
 
 
@@ -152,6 +155,18 @@ def _index_aliases(alias_counts: Iterable[tuple[str, int]], alias_keys: Iterator
             if alias.replace(" ", "-") != person_id and person_id not in ids_by_alias.get(alias, ()):
                 ids_by_alias[alias] = (*ids_by_alias.get(alias, ()), person_id)
     return ids_by_alias
+
+
+def _index_name_parts(ids: Iterable[str], split_names: Iterable[tuple[str, str]]) -> dict[str, PersonIds]:
+    """Map first names and surnames to ids. A surname such as "van tarn" also counts without its particles."""
+    ids_by_part: dict[str, list[str]] = {}
+    for person_id, (first_name, surname) in zip(ids, split_names, strict=True):
+        parts = [first_name, surname]
+        if " " in surname and surname.split()[0] in english.PARTICLES:
+            parts.append(surname.split()[-1])
+        for part in filter(None, parts):
+            ids_by_part.setdefault(part, []).append(person_id)
+    return {part: tuple(person_ids) for part, person_ids in ids_by_part.items()}
 
 
 def _group_by_name_parts(people: Iterable[Outline]) -> tuple[dict[str, list[Outline]], dict[str, list[Outline]]]:

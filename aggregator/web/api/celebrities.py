@@ -5,8 +5,10 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, Field
 
+from aggregator.errors import UnknownPerson
 from aggregator.query.nodes import Between, all_of
 from aggregator.search.analytics.terms import Term
+from aggregator.search.namesakes import offer_id
 from aggregator.web.api.responses import documented
 from aggregator.web.requests.dependencies import CurrentContext, Slug
 from aggregator.web.requests.parameters import Cursor, Limit, TimeRangeParams
@@ -60,7 +62,8 @@ def find_celebrities(
     """Everybody with this name, the best known first. A couple's name returns both. A 404 suggests similar names."""
     people = context.gazetteer.lookup(name)[:MAX_NAMESAKES]
     if not people:
-        raise context.unknown_person(name)
+        refusal = str(context.unknown_person(name))
+        raise UnknownPerson(offer_id(refusal, name, context.gazetteer, context.index))
     return tuple(build_profile(context, person) for person in people)
 
 

@@ -140,7 +140,8 @@ def _watch_query(report: CoverageReport, context: AppContext) -> str:
     """The query of a weekly watch that sends this report."""
     ids = [person.id for person in report.people]
     people = " OR ".join(
-        person.query or (f'about:"{person.name}"' if person.note else f"about:{person.id}") for person in report.people
+        person.query or (f"about:{person.id}" if person.has_tag else f'about:"{person.name}"')
+        for person in report.people
     )
     if not report.query:
         return people

@@ -11,6 +11,7 @@ from aggregator.people import Gazetteer
 from aggregator.people.spelling.fold import key
 from aggregator.query.unknown_names import is_full_name
 from aggregator.search.lookup import NEAREST, find_name
+from aggregator.search.namesakes import offer_id
 
 MAX_SHOWN_CHOICES = 5
 _TERM = r'(about|celebrity):(?:"([^"]+)"|([\w.\'-]+))'
@@ -89,7 +90,7 @@ def _to_value(gazetteer: Gazetteer, name: str, index: Index | None) -> str:
     found = _find_people(gazetteer, name)
     if len(found) > 1:
         choices = " or ".join(f"“{_unique_name(gazetteer, person)}”" for person in found[:MAX_SHOWN_CHOICES])
-        raise BadInput(f"“{name[:80]}” can mean several people; write {choices}")
+        raise BadInput(offer_id(f"“{name[:80]}” can mean several people; write {choices}", name, gazetteer, index))
     if found:
         return found[0].id
     phrase = re.sub('["“”]', "", name)
@@ -97,7 +98,7 @@ def _to_value(gazetteer: Gazetteer, name: str, index: Index | None) -> str:
     if not is_accepted:
         similar = gazetteer.nearest(name, NEAREST)
         hint = f"did you mean {' or '.join(similar)}?" if similar else "write the full name"
-        raise BadInput(f"nobody called “{name[:80]}” is known; {hint}")
+        raise BadInput(offer_id(f"nobody called “{name[:80]}” is known; {hint}", name, gazetteer, index))
     return f'"{phrase}"'
 
 
