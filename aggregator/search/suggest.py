@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import cached_property
 from heapq import heapify, heappop
+from threading import Lock
 from typing import Literal
 
 from rapidfuzz.distance import OSA
@@ -68,6 +69,7 @@ class Suggester:
     def __init__(self, gazetteer: Gazetteer, get_topics: Callable[[], CurrentTopics] = CurrentTopics) -> None:
         self._gazetteer = gazetteer
         self._get_topics = get_topics
+        self._lock = Lock()
 
     def suggest(self, typed: str, limit: int = LIMIT) -> tuple[Suggestion, ...]:
         """Completions of the text, the best known first. If no name starts like it, names with one typo.
@@ -106,7 +108,9 @@ class Suggester:
 
     def _with_prefix(self, prefix: str) -> Iterable[int]:
         """The positions of the spellings that have a word with this prefix."""
-        return range(bisect_left(self._keys, prefix), bisect_left(self._keys, prefix + _MAX_CHAR))
+        with self._lock:  # the first call builds the table, while further keystrokes arrive
+            keys = self._keys
+        return range(bisect_left(keys, prefix), bisect_left(keys, prefix + _MAX_CHAR))
 
     def _with_typo(self, prefix: str) -> Iterator[int]:
         """The positions of the spellings that match the prefix with one typo, but the same first letter."""

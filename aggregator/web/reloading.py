@@ -18,10 +18,15 @@ log = logging.getLogger(__name__)
 _FileStamp = tuple[int, int, int]
 
 
+def _load_without_caching(people_file: Path) -> Gazetteer:
+    """Load the people, and leave it to the next job or command to write a missing cache file."""
+    return load(people_file, keeps=False)
+
+
 class ContextReloader:
     """Holds the current app context. Thread-safe. context: must have been built from the files as they are now."""
 
-    def __init__(self, context: AppContext, load: Callable[[Path], Gazetteer] = load) -> None:
+    def __init__(self, context: AppContext, load: Callable[[Path], Gazetteer] = _load_without_caching) -> None:
         self._context = context
         self._load = load
         self._lock = threading.Lock()
@@ -43,9 +48,10 @@ class ContextReloader:
         return context
 
     def reload(self) -> AppContext:
-        """An up-to-date context. Takes about half a second if the files have changed.
+        """An up-to-date context. If the files have changed, every request waits a second or two while they are read.
 
-        If they can't be read, a warning is logged and the previous context is used until they change again.
+        The tables of names and the suggestions take longer still, so the first request that needs one builds it.
+        If the files can't be read, a warning is logged and the previous context is used until they change again.
         """
         with self._lock:
             stamps = self._stamps()
@@ -56,9 +62,7 @@ class ContextReloader:
             except (BadGazetteer, BadInput) as error:
                 log.warning("could not reload the gazetteer; using the previous one: %s", error)
             else:
-                context = replace(self._context, gazetteer=gazetteer, cache=ResultCache())
-                context.prepare()
-                self._context = context
+                self._context = replace(self._context, gazetteer=gazetteer, cache=ResultCache())
                 gc.collect()  # the previous context has reference cycles, and a server seldom collects old objects
             self._loaded_stamps = stamps
             return self._context

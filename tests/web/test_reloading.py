@@ -7,7 +7,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from aggregator.errors import BadGazetteer, IndexUnavailable
+from aggregator.errors import BadGazetteer
 from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.changes.operations import Reject
@@ -105,13 +105,13 @@ def test_an_invalid_people_file_keeps_the_previous_context(
 
 
 def test_a_reload_that_failed_is_retried(
-    reloader: ContextReloader, people_file: Path, sample_index: Index, monkeypatch: pytest.MonkeyPatch
+    reloader: ContextReloader, people_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first = reloader.current
     people_file.write_text("# other\n")
     with monkeypatch.context() as patch:
-        patch.setattr(AppContext, "prepare", Mock(side_effect=IndexUnavailable("away")))
-        with pytest.raises(IndexUnavailable):
+        patch.setattr("aggregator.web.reloading.ResultCache", Mock(side_effect=MemoryError))
+        with pytest.raises(MemoryError):
             reloader.reload()
     assert reloader.current is first
     assert reloader.is_stale()
@@ -127,3 +127,15 @@ def test_a_reload_frees_the_previous_gazetteer(
         people_file.write_text(text)
         references.append(weakref.ref(reloader.reload().gazetteer))
     assert [reference() is None for reference in references] == [True, False]
+
+
+@pytest.mark.usefixtures("small_gazetteer")
+def test_a_reload_leaves_the_tables_to_the_requests_that_need_them(
+    reloader: ContextReloader, people_file: Path
+) -> None:
+    reloader = ContextReloader(reloader.current)
+    people_file.write_text('[[person]]\nname = "Juno Reloadwater"\n')
+    context = reloader.reload()
+    derived = context.gazetteer.derived
+    assert (derived.cache_file, derived.spellings, derived.bearers) == (None, None, None)
+    assert context.suggester.suggest("juno rel")[0].value == "juno-reloadwater"

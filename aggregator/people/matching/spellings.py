@@ -1,4 +1,4 @@
-"""Lookup tables over all names in the gazetteer. They take a second or more to build, so `people.cache` stores them."""
+"""Lookup tables over all names in the gazetteer. They take about a second to build, so `people.cache` stores them."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
@@ -7,6 +7,7 @@ from itertools import islice
 from aggregator.people import english
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import IN_TITLE
+from aggregator.people.gazetteer.gazetteer import BUILD_LOCK
 from aggregator.people.gazetteer.rows import Outline, iter_outlines
 from aggregator.people.gazetteer.sqlite_table import in_memory
 from aggregator.people.matching.names import given_name, split_name
@@ -61,7 +62,8 @@ class Spellings:
 def get_spellings(gazetteer: Gazetteer) -> Spellings:
     """Return the tables for the gazetteer's people, couples and non-person phrases, building them on first use."""
     if gazetteer.derived.spellings is None:
-        gazetteer.derived.spellings = _build_spellings(gazetteer)
+        with BUILD_LOCK:
+            gazetteer.derived.spellings = gazetteer.derived.spellings or _build_spellings(gazetteer)
     spellings: Spellings = gazetteer.derived.spellings
     return spellings
 
@@ -96,7 +98,7 @@ def _build_spellings(gazetteer: Gazetteer) -> Spellings:
     alias_counts: list[tuple[str, int]] = []
     canonical_indexes: dict[str, int] = {}  # into `names`, by id; bands are left out
     latest_birth_year = 0
-    for person in iter_outlines(gazetteer.entries):
+    for person in gazetteer.outlines.values():
         if not person.is_band:
             canonical_indexes[person.slug] = len(names)
         names.extend(person.names)
