@@ -10,6 +10,8 @@ from aggregator.happenings.patterns import language_pattern
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
+from aggregator.people.matching.names import surname
+from aggregator.people.spelling.fold import key
 from aggregator.ranking.headline import clarity
 from aggregator.ranking.wording import MAX_CHARS, has_wording
 
@@ -21,7 +23,7 @@ PROMOTION_FACTOR = 0.05
 FILLER_FACTOR = 0.2
 POLITICS_FACTOR = 0.15
 NO_SUBJECT_FACTOR = 0.4
-UNKNOWN_ENTERTAINER_FACTOR = 0.8  # for major news about one who is not in the gazetteer
+UNKNOWN_ENTERTAINER_FACTOR = 0.8  # for one who is not in the gazetteer; enough for a digest that has room
 COMMENTARY_FACTOR = 0.5  # a talk-show host on politics
 FEATURE_FACTOR = 0.4  # an interview or an essay under a quotation, in which nothing happens
 SIDE_MENTION_FACTOR = 0.5  # "Man robbed at the hotel where NAME once stayed"
@@ -117,14 +119,25 @@ def _relevance(story: Story, gazetteer: Gazetteer | None, people: Collection[str
     if has_wording(story.title, "filler") or is_look_back(story.title):
         return FILLER_FACTOR
     if not story.subject_ids:
-        return UNKNOWN_ENTERTAINER_FACTOR if is_major_news(story) else NO_SUBJECT_FACTOR
+        is_persons_news = _headline_names_unlisted_subject(story) and not _is_feature(story)
+        return UNKNOWN_ENTERTAINER_FACTOR if is_persons_news or is_major_news(story) else NO_SUBJECT_FACTOR
     if gazetteer is not None and _is_politics(story, gazetteer, COMMENTING_OCCUPATIONS):
         return COMMENTARY_FACTOR
-    if not story.happenings and _QUOTATION_HEADLINE.match(story.title):
+    if _is_feature(story):
         return FEATURE_FACTOR
     if _is_side_mention(story, people) and not is_major_news(story, people):
         return SIDE_MENTION_FACTOR
     return 1.0
+
+
+def _is_feature(story: Story) -> bool:
+    return not story.happenings and bool(_QUOTATION_HEADLINE.match(story.title))
+
+
+def _headline_names_unlisted_subject(story: Story) -> bool:
+    """Whether the story is about somebody who is not in the gazetteer, and its headline has at least their surname."""
+    names = (surname(person.name) or key(person.name) for person in story.names if person.role == "about")
+    return any(f" {name} " in f" {key(story.title)} " for name in names)
 
 
 def _is_side_mention(story: Story, people: Collection[str]) -> bool:

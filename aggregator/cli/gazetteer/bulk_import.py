@@ -1,5 +1,6 @@
 """`aggregator people import`."""
 
+import shlex
 from pathlib import Path
 from typing import Annotated
 
@@ -91,6 +92,7 @@ def _print_report(report: ImportReport) -> None:
     print_message(f"{report.rows} rows: {people}; {report.aliases} aliases added")
     for note in report.notes:
         print_message(f"  {note}")
+    _print_dependent(report)
     _print_skipped(
         report.aliases_left_out, "aliases skipped: they belong to another person", report, SkipReason.ALIAS_IN_USE
     )
@@ -105,6 +107,20 @@ def _print_report(report: ImportReport) -> None:
         print_message(f"  {location} {sanitize(row.reason)}")
     if report.unreadable > len(report.invalid_rows):
         print_message(f"  and {report.unreadable - len(report.invalid_rows)} more")
+
+
+def _print_dependent(report: ImportReport) -> None:
+    """Print the aliases that don't count alone, and the commands that change that for the first of them."""
+    if not report.dependent_aliases:
+        return
+    aliases = [alias for alias, _ in report.dependent_aliases]
+    print_message("  these aliases of one word will count only beside the full name, in the same story:")
+    print_message(f"    {sanitize('; '.join(aliases))}")
+    if report.dependent_count > len(aliases):
+        print_message(f"    and {report.dependent_count - len(aliases)} more")
+    alias, person_id = report.dependent_aliases[0]
+    command = sanitize(shlex.join(["aggregator", "people", "alias", person_id, alias]))
+    print_message(f"    to let one count alone, remove it and add it again: `{command} --remove`, then `{command}`")
 
 
 def _print_skipped(count: int, description: str, report: ImportReport, *reasons: SkipReason) -> None:

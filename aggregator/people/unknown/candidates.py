@@ -30,6 +30,7 @@ _WORDS_BEFORE_NAMES = (
     english.FUNCTION_WORDS | english.KINSHIP | english_names.OCCUPATIONS | (english.TITLES - english.FIRST_NAMES)
 )
 _WORD_ENDINGS = ("s", "ed", "ing", "ly", "tion", "al")  # "Actor Pens Scathing ...", not "Actor Jane Doe"
+_PRIZE_WORD = re.compile(r"^(?:award|prize) | (?:winning|winners?|nominated|nominees?)$")  # a folded hyphen is a space
 _NEVER_IN_NAMES = english.PLACE_SUFFIXES | english.FUNCTION_WORDS
 
 
@@ -60,7 +61,7 @@ def find_candidates(
         if resolved.issuperset(range(start, run.end())):
             continue
         run_tokens = [_make_token(word[0], start + word.start()) for word in _CAPITALISED_WORD.finditer(run[0])]
-        segments = _split_at_hyphens(run_tokens) if "-" in run[0] else (run_tokens,)
+        segments = _split_run(run_tokens, vocabulary) if "-" in run[0] else (run_tokens,)
         for index, tokens in enumerate(segments):
             if passage.style == "sentence" and _is_introduced(passage, tokens, vocabulary):
                 spans: Iterable[tuple[int, int]] = ((0, 1),)
@@ -85,6 +86,20 @@ def _is_introduced(passage: StoryPassage, tokens: Sequence[_Token], vocabulary: 
         return False
     start = passage.text.folded_offset(tokens[0].start)
     return passage.adjacent_word_before(start) in english_names.OCCUPATIONS
+
+
+def _split_run(tokens: Sequence[_Token], vocabulary: Vocabulary) -> Iterator[Sequence[_Token]]:
+    """Split a run that has hyphens, and leave out its prizes: "Jane Doe Joins Tony Award-Winning Musical"."""
+    segment: list[_Token] = []
+    for token in tokens:
+        if not _PRIZE_WORD.search(token.folded):
+            segment.append(token)
+            continue
+        while segment and not vocabulary.is_ordinary(segment[-1].folded):
+            segment.pop()  # the rest of the prize's name
+        yield from _split_at_hyphens(segment)
+        segment = []
+    yield from _split_at_hyphens(segment)
 
 
 def _split_at_hyphens(tokens: Sequence[_Token]) -> Iterator[Sequence[_Token]]:

@@ -5,10 +5,11 @@ from dataclasses import dataclass, field
 from enum import Enum, auto
 
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
-from aggregator.people.gazetteer.entry import IN_STORY, OTHER_OCCUPATION
+from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
 from aggregator.people.gazetteer.imports import occupations
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
 from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
+from aggregator.people.gazetteer.imports.stage_names import BESIDE_FULL_NAME, choose_conditions
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.spelling.fold import key
 
@@ -35,6 +36,7 @@ class ImportReport:
     little_known: skipped for too few Wikipedia articles. unreadable: the number of invalid rows.
     invalid_rows: the first of those. notes: messages about assumptions and skipped values.
     skipped_names: the first of the names that were left out, by reason.
+    dependent_count: the aliases that count only beside the full name. dependent_aliases: the first, each with its id.
     """
 
     rows: int = 0
@@ -50,6 +52,14 @@ class ImportReport:
     invalid_rows: list[InvalidRow] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     skipped_names: dict[SkipReason, list[str]] = field(default_factory=dict)
+    dependent_count: int = 0
+    dependent_aliases: list[tuple[str, str]] = field(default_factory=list)
+
+    def add_dependent(self, alias: str, person_id: str) -> None:
+        """Count an alias that needs the full name in the same story, and keep it for the report."""
+        self.dependent_count += 1
+        if len(self.dependent_aliases) < MAX_REPORTED_NAMES:
+            self.dependent_aliases.append((alias, person_id))
 
     def skip(self, name: str, reason: SkipReason) -> None:
         """Count a name that is left out, and keep it for the report."""
@@ -123,7 +133,9 @@ def _is_compatible(row: PersonRow, person: KnownPerson) -> bool:
 def _enrich_person(
     row: PersonRow, existing: KnownPerson, lookup: PeopleLookup, report: ImportReport
 ) -> ImportedPerson | None:
-    aliases = _select_aliases(existing.slug, (row.name, *row.aliases), lookup, report)
+    names = _select_aliases(existing.slug, (row.name, *row.aliases), lookup, report)
+    all_occupations = existing.occupations.union(row.occupations)
+    aliases = tuple(_add_conditions(name, existing.slug, row, all_occupations, report) for name in names)
     qid = None if existing.qid else row.qid
     born = None if existing.born else row.born
     if not (aliases or qid or born):
@@ -153,7 +165,8 @@ def _add_person(
         return None
     new_id = _choose_id(row, lookup)
     other_names = (alias for alias in row.aliases if key(alias) != key(row.name))
-    aliases = _select_aliases(new_id, other_names, lookup, report)
+    names = _select_aliases(new_id, other_names, lookup, report)
+    aliases = tuple(_add_conditions(name, new_id, row, row.occupations, report) for name in names)
     report.added += 1
     report.aliases += len(aliases)
     if topics:
@@ -171,7 +184,7 @@ def _choose_id(row: PersonRow, lookup: PeopleLookup) -> str:
 
 
 def _select_aliases(owner: str, names: Iterable[str], lookup: PeopleLookup, report: ImportReport) -> tuple[str, ...]:
-    """The names that nobody has yet. A one-word alias gets the condition IN_STORY."""
+    """The names that nobody has yet."""
     aliases: dict[str, str] = {}
     for name in names:
         folded = key(name)
@@ -180,5 +193,13 @@ def _select_aliases(owner: str, names: Iterable[str], lookup: PeopleLookup, repo
         if lookup.is_name_in_use(name):
             report.skip(name, SkipReason.ALIAS_IN_USE)
         else:
-            aliases[folded] = name if " " in folded else f"{name} {{{IN_STORY}}}"
+            aliases[folded] = name
     return tuple(aliases.values())
+
+
+def _add_conditions(alias: str, owner: str, row: PersonRow, jobs: Iterable[str], report: ImportReport) -> str:
+    """The alias as it is stored, with the conditions that one word needs. jobs: the occupations of its owner."""
+    conditions = () if " " in key(alias) else choose_conditions(alias, row, jobs)
+    if conditions == BESIDE_FULL_NAME:
+        report.add_dependent(alias, owner)
+    return f"{alias} {{{', '.join(conditions)}}}" if conditions else alias

@@ -1,0 +1,85 @@
+"""Somebody of whom the list knows little or nothing keeps their stories, on every kind of index."""
+
+import re
+import shlex
+
+import pytest
+
+import aggregator
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.stories import unique_body
+
+
+@pytest.fixture(scope="module", params=BACKENDS)
+def address(request, tmp_path_factory):
+    with temporary_index(request, tmp_path_factory.mktemp("people")) as address:
+        yield address
+
+
+@pytest.fixture
+def add_story(address, data_dir, monkeypatch):
+    monkeypatch.setenv("AGGREGATOR_INDEX", address)
+
+    def add(title, opening, day="2026-11-01"):
+        slug = re.sub(r"\W+", "-", f"{title} {opening}")
+        record = {"title": title, "body": f"{opening} {unique_body(slug)}", "published": f"{day}T12:00:00Z"}
+        with aggregator.open() as news:
+            return news.add(record | {"url": f"https://glint.example/{slug}", "language": "en"})[0]
+
+    return add
+
+
+def find_ids(name):
+    with aggregator.open() as news:
+        return {story.id for story in news.search(celebrity=name)}
+
+
+def import_table(run, folder, row):
+    path = folder / "singers.csv"
+    path.write_text(f"Stage Name,Full Name,Occupation\n{row}\n", encoding="utf-8")
+    return run("people", "import", str(path)).stderr
+
+
+@pytest.mark.parametrize("words", ["Singer Juno Brackwater", "Senator Juno Brackwater", "Juno Brackwater, a dentist,"])
+def test_no_occupation_rules_out_somebody_who_is_listed_without_one(add_story, data_dir, words):
+    (data_dir / "people.toml").write_text('[[person]]\nname = "Juno Brackwater"\n', encoding="utf-8")
+    assert add_story("Juno Brackwater buys a pier", f"{words} paid in coins.").id in find_ids("juno-brackwater")
+
+
+@pytest.mark.parametrize(
+    ("row", "words"),
+    [
+        ("Zuvie,Han Seorin,", "buys a house"),
+        ("Tavzo,Tavian Brightwater,actor", "buys a boat"),
+        ("Dahoon,Min Dahoon,singer", "releases an album"),
+    ],
+)
+def test_an_imported_stage_name_finds_its_stories(add_story, run, data_dir, row, words):
+    stage_name, full_name, _ = row.split(",")
+    assert "only beside" not in import_table(run, data_dir, row)
+    assert add_story(f"{stage_name} {words}", f"On Friday, {stage_name} {words}.").id in find_ids(full_name)
+
+
+@pytest.mark.parametrize("word", ["Lantern", "Laura"])
+def test_the_import_says_how_a_common_word_can_count_alone(add_story, run, data_dir, word):
+    messages = import_table(run, data_dir, f"{word},Pyo Raon,singer")
+    story = add_story(f"{word} releases an album", f"The singer {word} wrote four songs.")
+    assert story.people == ()
+    for command in re.findall("`aggregator (people alias .+?)`", messages):
+        run(*shlex.split(command))
+    assert story.id in find_ids("Pyo Raon")
+
+
+def test_a_digest_with_room_has_news_about_an_unlisted_person(add_story, run):
+    add_story("Odalys Merrowick opens a bakery", "Odalys Merrowick sold bread.", "2026-11-20")
+    add_story("Laura Lindqvarn cancels a concert", "The singer Laura Lindqvarn said she was hoarse.", "2026-11-20")
+    add_story("A ferry gets new seats", "They are green.", "2026-11-20")
+    digest = run("digest", "--date", "2026-11-20", "--format", "text", "--out", "-").stdout
+    assert "Lindqvarn cancels" in digest
+    assert "new seats" not in digest
+
+
+@pytest.mark.parametrize("prize", ["Tony Award-winning", "Ivor Quillo-winning", "Emmy Award-worthy"])
+def test_a_prize_is_no_person(add_story, prize):
+    story = add_story("A show closes", f"It is by {prize} director Ida Wendle and {prize} Laura Orrery, who said so.")
+    assert {person.name for person in story.names} == {"Ida Wendle", "Laura Orrery"}
