@@ -199,7 +199,15 @@ def test_a_watch_and_a_digest_keep_to_the_list_and_say_so(run):
     assert note in run("digest", "-c", "Tarnwick", "--out", "-", "--format", "text").stderr
 
 
-@pytest.mark.parametrize("command", ["watch add two about:Zelda --to feed", "digest -c Zelda", "people retire Zelda"])
+@pytest.mark.parametrize(
+    "command",
+    [
+        "watch add two about:Zelda --to feed",
+        "digest -c Zelda",
+        "people retire Zelda",
+        "correct text --add-person Zelda",
+    ],
+)
 def test_a_command_that_stores_something_refuses_a_word_and_offers_an_id(run, command):
     result = run(*command.split())
     assert result.returncode == 1

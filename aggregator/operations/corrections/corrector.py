@@ -71,7 +71,7 @@ class Corrector:
             case "merge-threads":
                 return self._merge_threads(target, value)
         story = self._story(target)
-        correction, text = plan_correction(action, story, value, self.get_gazetteer)
+        correction, text = plan_correction(action, story, value, self.get_gazetteer, self.index)
         return self._correct_story(story, correction, text)
 
     def remove_person(self, target: str, name: str, occupation: str = "", *, only_story: bool = False) -> LoggedChange:

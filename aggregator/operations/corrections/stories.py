@@ -5,8 +5,10 @@ from typing import Literal
 
 from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.index import Index
 from aggregator.model import Correction, Person, Role, Story, TaggedPerson
 from aggregator.people import Gazetteer
+from aggregator.search.namesakes import offer_id
 
 StoryAction = Literal["remove-person", "add-person", "add-mention", "remove-topic", "remove-label", "promotion", "hide"]
 SALIENCE: dict[Role, float] = {"about": 1.0, "mention": 0.1}  # of a person whom an editor adds
@@ -14,7 +16,7 @@ MAX_ECHOED_CHARS = 100
 
 
 def plan_correction(
-    action: StoryAction, story: Story, value: str, get_gazetteer: Callable[[], Gazetteer]
+    action: StoryAction, story: Story, value: str, get_gazetteer: Callable[[], Gazetteer], index: Index | None = None
 ) -> tuple[Correction, str]:
     """The correction, which has no id yet, and its text for the log. Raises BadInput if it would change nothing."""
     match action:
@@ -22,7 +24,7 @@ def plan_correction(
             return _remove_person(story, value, get_gazetteer)
         case "add-person" | "add-mention":
             role: Role = "about" if action == "add-person" else "mention"
-            return _add_person(story, _find_person(get_gazetteer(), value), role)
+            return _add_person(story, _find_person(get_gazetteer(), value, index), role)
         case "remove-topic":
             return _remove_topic(story, value)
         case "remove-label":
@@ -61,16 +63,17 @@ def describe_removal(name: str, stories: int = 1, occupation: str = "") -> str:
     return f"{text}: this is another person with that name ({occupation})" if occupation else text
 
 
-def _find_person(gazetteer: Gazetteer, name: str) -> Person:
+def _find_person(gazetteer: Gazetteer, name: str, index: Index | None) -> Person:
     people = gazetteer.lookup(name)
     if len(people) == 1:
         return people[0]
     shown = repr(name[:MAX_ECHOED_CHARS])
     if people:
-        raise BadInput(f"{shown} matches several people; use one of the ids {', '.join(one.id for one in people)}")
+        refusal = f"{shown} matches several people; use one of the ids {', '.join(one.id for one in people)}"
+        raise BadInput(offer_id(refusal, name, gazetteer, index))
     similar = gazetteer.nearest(name, 3) if name else ()
     advice = f"did you mean {' or '.join(similar)}?" if similar else "check the spelling, or add them as a new person"
-    raise BadInput(f"Nobody called {shown} is known; {advice}")
+    raise BadInput(offer_id(f"Nobody called {shown} is known; {advice}", name, gazetteer, index))
 
 
 def _add_person(story: Story, person: Person, role: Role) -> tuple[Correction, str]:
