@@ -191,3 +191,30 @@ def test_a_second_ctrl_c_exits_at_once_and_loses_no_page(
     assert project.crawl().status == 0
     assert project.incoming_urls() == []
     assert len(project.stories()) == STORIES + 1  # the page that hung has few words, so its headline is stored
+
+
+STOP_AT_START = """
+import asyncio, signal
+from scrapy import signals
+
+class StopAtStart:
+    @classmethod
+    def from_crawler(cls, crawler):
+        has_closed = asyncio.Event()
+
+        async def stop():
+            signal.raise_signal(signal.SIGTERM)
+            await has_closed.wait()
+
+        crawler.signals.connect(stop, signals.engine_started, weak=False)
+        crawler.signals.connect(has_closed.set, signals.spider_closed, weak=False)
+        return cls()
+"""
+
+
+def test_a_stop_before_the_first_request_is_not_blamed_on_the_site(project: Project, site: MockSite) -> None:
+    (project.folder / "stopping.py").write_text(STOP_AT_START, encoding="utf-8")
+    project.add_site("daily", feeds=(site.url("/feed"),), custom_settings={"EXTENSIONS": {"stopping.StopAtStart": 0}})
+    result = project.crawl()
+    assert "has no feed" not in result.err
+    assert result.status == 130
