@@ -1,6 +1,7 @@
 """Downloading and starting the search servers, tested with a fake Maven."""
 
 import os
+import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -8,8 +9,8 @@ from types import SimpleNamespace
 
 import pytest
 
+from tests.elasticsearch_server import Node, distribution, session
 from tests.elasticsearch_server import __main__ as command
-from tests.elasticsearch_server import distribution, session
 from tests.elasticsearch_server.distribution import (
     ELASTICSEARCH,
     OPENSEARCH,
@@ -197,3 +198,40 @@ def test_memory_is_used_only_if_it_may_hold_programs(
     monkeypatch.setattr(os, "ST_NOEXEC", 8, raising=False)  # only Linux has it
     monkeypatch.setattr(os, "statvfs", lambda _: SimpleNamespace(f_flag=0 if may_execute else os.ST_NOEXEC))
     assert session.find_memory_folder() == (tmp_path if may_execute else None)
+
+
+@pytest.fixture
+def requested_ports(cache_dir, monkeypatch):
+    """The port that each start asks for. No process is started."""
+    ports = []
+
+    def start(folder, *_, port=0, **options):
+        ports.append(port)
+        with socket.create_server(("127.0.0.1", port)) as listener:
+            return Node(f"http://127.0.0.1:{listener.getsockname()[1]}", os.getpid(), folder)
+
+    monkeypatch.delenv("ELASTICSEARCH_URL", raising=False)
+    monkeypatch.setattr(command, "start", start)
+    monkeypatch.setattr(session, "start", start)
+    monkeypatch.setattr(command, "is_healthy", lambda _: True)
+    monkeypatch.setattr(command, "USUAL_PORT", 0)
+    monkeypatch.setattr(Node, "stop", lambda _: None)
+    return ports
+
+
+def test_the_server_takes_the_usual_port_if_it_is_free_and_otherwise_keeps_its_own(requested_ports, monkeypatch):
+    with socket.create_server(("127.0.0.1", 0)) as other_server:
+        monkeypatch.setattr(command, "USUAL_PORT", other_server.getsockname()[1])
+        command.main(["start"])
+        own_port = int(command.find_developer_node().url.rpartition(":")[2])
+        for name in ("stop", "start", "stop"):
+            command.main([name])
+    command.main(["start"])
+    assert requested_ports == [0, own_port, command.USUAL_PORT]
+
+
+def test_tests_do_not_use_the_server_of_a_developer(requested_ports, tmp_path, monkeypatch):
+    monkeypatch.setattr(session, "find_memory_folder", lambda: tmp_path)
+    command.main(["start"])
+    with session.server():
+        assert len(requested_ports) == 2

@@ -13,7 +13,7 @@ page has no headline about the person. Then it leaves the caches alone, and read
 
 The floors for growth need two sizes.
 
---keep leaves the embedded indexes in DIR, and the others on the server of `make elasticsearch`, for the next run.
+--keep leaves the embedded indexes in DIR, and the others on the server in ELASTICSEARCH_URL, for the next run.
 `--part fill` measures nothing. Exits with status 1 if a result
 misses its floor.
 """

@@ -4,9 +4,12 @@ import argparse
 import fcntl
 import json
 import shutil
+import socket
 import sys
 import tempfile
+from dataclasses import replace
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from tests.elasticsearch_server.distribution import (
     DISTRIBUTIONS,
@@ -19,15 +22,13 @@ from tests.elasticsearch_server.distribution import (
 )
 from tests.elasticsearch_server.node import Node, NotStarted, is_healthy, is_running, start
 
+USUAL_PORT = 9200
+
 
 def find_developer_node(distribution: Distribution = ELASTICSEARCH) -> Node | None:
     """Return the server that the `start` command left running, or None."""
-    try:
-        state = json.loads(_state_file(distribution).read_text())
-        node = Node(str(state["url"]), int(state["pid"]), Path(state["folder"]))
-    except (OSError, ValueError, KeyError):
-        return None
-    return node if is_running(node.pid) and is_healthy(node.url) else None
+    node = _read_state(distribution)
+    return node if node and node.pid and is_running(node.pid) and is_healthy(node.url) else None
 
 
 def main(arguments: list[str] | None = None) -> int:
@@ -49,6 +50,18 @@ def _state_file(distribution: Distribution) -> Path:
     return get_cache_dir() / f"running{suffix}.json"
 
 
+def _read_state(distribution: Distribution) -> Node | None:
+    try:
+        state = json.loads(_state_file(distribution).read_text())
+        return Node(str(state["url"]), int(state["pid"]), Path(state["folder"]))
+    except (OSError, ValueError, KeyError):
+        return None
+
+
+def _write_state(distribution: Distribution, node: Node) -> None:
+    _state_file(distribution).write_text(json.dumps({"url": node.url, "pid": node.pid, "folder": str(node.folder)}))
+
+
 def _start(distribution: Distribution) -> str:
     if distribution.url_from_environment:
         return f"{distribution.name.upper()}_URL is set, so nothing is started: {distribution.url_from_environment}"
@@ -57,11 +70,25 @@ def _start(distribution: Distribution) -> str:
         fcntl.flock(lock, fcntl.LOCK_EX)  # concurrent commands must start only one server
         node = find_developer_node(distribution)
         if node is None:
-            node = start(get_cache_dir() / f"node-{distribution.version}", distribution, lasting=True)
-            _state_file(distribution).write_text(
-                json.dumps({"url": node.url, "pid": node.pid, "folder": str(node.folder)})
-            )
+            folder = get_cache_dir() / f"node-{distribution.version}"
+            node = start(folder, distribution, port=_choose_port(distribution), lasting=True)
+            _write_state(distribution, node)
     return f"{node.url} (INDEX={node.url}/stories)"
+
+
+def _choose_port(distribution: Distribution) -> int:
+    """Return the usual port if it is free, or else the one that the server had last. 0 stands for any free port."""
+    last_node = _read_state(distribution)
+    last_port = urlsplit(last_node.url).port if last_node else None
+    return next((port for port in (USUAL_PORT, last_port) if port and _is_free(port)), 0)
+
+
+def _is_free(port: int) -> bool:
+    try:
+        socket.create_server(("127.0.0.1", port)).close()
+    except OSError:
+        return False
+    return True
 
 
 def _stop(distribution: Distribution) -> str:
@@ -69,7 +96,7 @@ def _stop(distribution: Distribution) -> str:
     if node is None:
         return "no server is running"
     node.stop()
-    _state_file(distribution).unlink(missing_ok=True)
+    _write_state(distribution, replace(node, pid=0))  # the next start needs its port
     shutil.rmtree(node.folder / "tmp", ignore_errors=True)
     return f"stopped {node.url}"
 

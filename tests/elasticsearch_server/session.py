@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.elasticsearch_server.__main__ import find_developer_node
 from tests.elasticsearch_server.distribution import ELASTICSEARCH, Distribution
 from tests.elasticsearch_server.node import start
 
@@ -28,15 +27,15 @@ def find_memory_folder() -> Path | None:
 
 @contextmanager
 def server(distribution: Distribution = ELASTICSEARCH, *, lasting: bool = False, run: str = "") -> Iterator[str]:
-    """Yield the URL of a server: the one in the environment, the one that a developer started, or a new one.
+    """Yield the URL of a server: the one that the environment names, or else a new one.
+
+    That of `make elasticsearch` is not used unless it is named, because it may have a user's stories.
 
     lasting: see `start`. run: processes that give the same name at the same time share one server.
     Raises Missing if Java or Maven is not installed, and NotStarted if the server does not come up.
     """
-    url = distribution.url_from_environment
-    node = None if url else find_developer_node(distribution)
-    if url or node:
-        yield url or (node.url if node else "")
+    if url := distribution.url_from_environment:
+        yield url
         return
     memory_folder = None if lasting else find_memory_folder()
     folder = Path(memory_folder or tempfile.gettempdir(), f"{distribution.name}-{run or os.getpid()}")
