@@ -284,7 +284,7 @@ def main() -> None:
     """Measure crawls of one story on an empty and on the filled index, and then the day."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--index", default=f"embedded:{ROOT / 'var' / 'day'}", help="kept, and so is ADDRESS-empty")
-    parser.add_argument("--crawls", type=int, default=150, help=f"{SITES} are an hour; with 0, only single stories")
+    parser.add_argument("--crawls", type=int, default=SITES, help=f"{SITES} are an hour; with 0, only single stories")
     parser.add_argument("--pages", type=int, default=PAGES_A_DAY, help="new pages a day")
     way = parser.add_mutually_exclusive_group()
     way.add_argument("--cron", action="store_true", help="start the due jobs every five minutes, as cron does")
