@@ -4,15 +4,21 @@ A headline of a few words shows no language, and scores less than a longer one. 
 joins that person's lighter news of the same day, however many outlets have that.
 """
 
+import re
 from collections.abc import Sequence
 
 from aggregator.clusters.denials import denies
+from aggregator.happenings.patterns import section_pattern
 from aggregator.model import is_english_or_unknown
 from aggregator.ranking.headline import MIN_WORDS, best_title, is_teaser
 from aggregator.ranking.member import Member
 from aggregator.ranking.reversals import negates
 from aggregator.ranking.undoing import refutes_grave_news, undoes
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
+from aggregator.ranking.wording import Wording, has_wording
+
+_HEARSAY = re.compile(r"\b(?:reportedly|allegedly)\b", re.IGNORECASE)
+_DISPUTES: Sequence[Wording] = ("denial", "doubted death")
 
 
 def find_short_major_news(lead: Member, stories: Sequence[Member], language: str | None) -> Member | None:
@@ -32,12 +38,16 @@ def find_short_major_news(lead: Member, stories: Sequence[Member], language: str
     candidates = [story for story in candidates if "death" in story.happenings] or candidates
     candidates = [story for story in candidates if not story.is_copy] or candidates
     best = candidates[best_title([story.title for story in candidates])]
+    if lead.at >= best.at and _speaks_of(lead, best):  # it hides nothing, and may deny the news in any words
+        return None
     others = (story for story in stories if story is not best and not story.is_withdrawn)
     return None if any(_takes_back(other, best) for other in others) else best
 
 
 def _states_major_news(story: Member) -> bool:
     if not story.is_major_news or story.is_withdrawn or story.is_promotion:
+        return False
+    if _HEARSAY.search(story.title):
         return False
     return is_english_or_unknown(story.language) and not is_teaser(story.title)
 
@@ -46,9 +56,16 @@ def _is_short(story: Member) -> bool:
     return not story.language or len(story.title.split()) < MIN_WORDS
 
 
+def _speaks_of(other: Member, news: Member) -> bool:
+    """Return whether another headline has a word for the same happening, whatever it says about it."""
+    kinds = MAJOR_HAPPENINGS.intersection(news.happenings)
+    return any(section_pattern("headlines.txt", kind).search(other.title.lower()) for kind in kinds)
+
+
 def _takes_back(other: Member, news: Member) -> bool:
     """Return whether another story denies the news, or reports its outcome. A late repeat doesn't undo a denial."""
-    if denies(other, news) or negates(other.title, news.title):
+    is_disputing = denies(other, news) or any(has_wording(other.title, wording) for wording in _DISPUTES)
+    if (is_disputing and _speaks_of(other, news)) or negates(other.title, news.title):
         return True
     if other.story is None or news.story is None:
         return False

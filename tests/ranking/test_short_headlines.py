@@ -3,6 +3,7 @@
 import pytest
 
 from aggregator.happenings.labels import label_happenings
+from aggregator.model import Evidence
 from aggregator.ranking.describe import choose_headline
 from tests.support.headlines import make_tagged_story
 from tests.support.stories import day
@@ -29,6 +30,9 @@ def test_it_leads_however_many_outlets_have_lighter_news(count, title, language,
     [
         ["Zora Quill buys a boat"],
         ["Is Zora Quill dead?"],
+        ["Zora Quill reportedly dead"],
+        [DEATH, "Reports of the death of Zora Quill are false"],
+        [ARREST, "Police deny that Zora Quill was arrested"],
         [DEATH, "Zora Quill is not dead"],
         ["Zora Quill is alive", DEATH],
         [ARREST, "Zora Quill released without charge"],
@@ -57,3 +61,14 @@ def test_a_longer_report_of_a_death_keeps_its_place(title):
 def test_a_death_replaces_other_major_news():
     arrest = report("Zora Quill is arrested at the ferry terminal", 0, "en")
     assert choose_headline([arrest, report(DEATH, 1)], "en").title == DEATH
+
+
+def test_a_later_lead_that_speaks_of_the_news_keeps_its_place():
+    answer = report("Zora Quill laughs off reports that she has died", 1, "en")
+    assert choose_headline([report(DEATH, 0), answer], "en") == answer
+
+
+def test_a_denial_of_something_else_hides_no_death():
+    title = "Zora Quill denies that she is selling her house in Whitby"
+    denial = report(title, 0, "en", evidence=Evidence("denial", title))
+    assert choose_headline([denial, report(DEATH, 1)], "en").title == DEATH
