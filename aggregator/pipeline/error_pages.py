@@ -59,8 +59,11 @@ def reject_error_notice(page: Page, brief: Story, stored: Story | None) -> None:
     """
     if stored is None or stored.body == brief.body or has_fetch(stored, brief):
         return
-    drop = Gone if page.status in GONE_STATUSES else SoftError
-    raise drop(f"{page.url}: a short notice has taken the story's place (HTTP {page.status})")
+    message = f"{page.url}: a short notice has taken the story's place (HTTP {page.status})"
+    if page.status in GONE_STATUSES:
+        raise Gone(message)
+    if stored.kind != HEADLINE:  # any text of the page differs from what its feed says
+        raise SoftError(message)
 
 
 async def is_interstitial(pool: ReaderPool, page: Page) -> bool:

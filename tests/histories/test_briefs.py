@@ -88,3 +88,16 @@ def test_an_undated_page_that_is_fetched_again_is_as_old_as_its_link(history, ou
     assert (story.fetched - story.time) // timedelta(days=1) == age_days
     assert len(history.alerts()) == alerts
     assert [rebuilt.time for rebuilt in history.rebuild()] == [story.time]
+
+
+@pytest.mark.parametrize(("status", "marks"), [(500, []), (410, ["removed", "headline"])])
+def test_a_brief_replaces_a_headline_unless_its_status_says_that_it_is_gone(history, outlet, status, marks):
+    post = outlet.publish()
+    outlet.is_blocking = True
+    history.crawl(5)
+    outlet.is_blocking = False
+    outlet.shorten(post)
+    post.status = status
+    history.wait(70)
+    inline_crawl.crawl(history.config, outlet)
+    assert list(story_marks(*history.stories())) == marks

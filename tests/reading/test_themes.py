@@ -38,6 +38,8 @@ def test_reading_times_plugs_and_credits_are_removed(line: str) -> None:
     [
         "Her letter took one minute to read.",
         "Fans queued all night to pick up the new issue of the magazine.",
+        "In an interview with our Glitter Insider newsletter, she confirmed the sale.",
+        "It leaks, the singer said in our Sunday Morning newsletter.",
         "The singer spoke to our reporter about her newsletter.",
         "The Falk/Getty Images lawsuit goes to court in March, and the singer is expected to give evidence.",
     ],

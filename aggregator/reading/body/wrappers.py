@@ -84,6 +84,6 @@ def _skip_excerpt(sentences: list[Block], box: DomNode | None, has_only_teasers:
     """
     if has_only_teasers:
         sentences = list(dropwhile(lambda block: block.node.parent is box, sentences))
-    if sentences and box in sentences[0].node.path():
+    if box and sentences and box in sentences[0].node.path():
         return sentences[1:]
     return sentences

@@ -13,6 +13,7 @@ from aggregator.reading.page import Reading
 from aggregator.text.date_parsing import YEAR, ParsedDate, find_named_zone, parse_date, to_utc
 
 DAY = timedelta(days=1)
+NEARLY_A_YEAR = timedelta(days=360)
 MAX_CLOCK_ERROR = timedelta(hours=1)  # of an outlet, which may have missed the end of summer time
 FAR_EAST, FAR_WEST = timezone(MAX_OFFSET), timezone(MIN_OFFSET)
 
@@ -86,13 +87,19 @@ def _complete_week_or_year(
             return date
     today = (fetched + MAX_CLOCK_ERROR).astimezone(zone or FAR_EAST)
     tomorrow = today + DAY  # for dateparser, "Sunday" is never today
-    return _find_first_past(parse, [tomorrow, today, today - DAY], fetched)
+    days = [tomorrow, today, today - DAY]
+    date = _find_first_past(parse, days, fetched)
+    if date and fetched - date.when > NEARLY_A_YEAR:  # a wrong zone is likelier than a page of exactly a year ago
+        return _find_first_past(parse, days, fetched, max_clock_error=MAX_OFFSET)
+    return date
 
 
-def _find_first_past(parse: _ParseOnDay, days: Sequence[datetime], fetched: datetime) -> ParsedDate | None:
+def _find_first_past(
+    parse: _ParseOnDay, days: Sequence[datetime], fetched: datetime, max_clock_error: timedelta = MAX_CLOCK_ERROR
+) -> ParsedDate | None:
     """Parse the text on each of these days, and return the first result that need not be after the fetch."""
     for date in filter(None, map(parse, days)):
-        tolerance = MAX_CLOCK_ERROR if date.has_time and date.has_zone else MAX_OFFSET
+        tolerance = max_clock_error if date.has_time and date.has_zone else MAX_OFFSET
         if date.when <= fetched + tolerance:
             return date
     return None

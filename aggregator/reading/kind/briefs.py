@@ -1,7 +1,6 @@
 """Tells a *brief* from a notice or a teaser, on a short page that doesn't declare a dated article."""
 
 import re
-from pathlib import PurePosixPath
 from urllib.parse import unquote, urlsplit
 
 from aggregator.model import NOT_OF_THE_PAGE
@@ -26,6 +25,8 @@ REST_OF_STORY = re.compile(
     r"(?:continue|keep) reading|to (?:continue|read (?:on|more|this)))\b",
     re.I,
 )
+ID_PARAMETER = re.compile(r"=\d+(?:&|$)")
+FILE_SUFFIX = re.compile(r"\.\w{2,5}$")
 MIN_HEADLINE_WORDS = 3  # "About us" is no headline
 MAX_SERVICE_TITLE_WORDS = 4  # as in "About the Harbour Lantern"
 
@@ -67,13 +68,22 @@ def _asks_to_subscribe(reading: Reading) -> bool:
 def _is_unrelated_to_url(reading: Reading, text: str) -> bool:
     """Whether the URL ends in a headline of which the page has no word, as when it shows a notice of maintenance."""
     story = reading.story
-    slug = PurePosixPath(unquote(urlsplit(reading.page.url).path)).stem
-    slug_words = [part for part in re.split("[-_+ ]", slug) if part.isalpha()]  # an id has digits
-    is_transliterated = slug.isascii() and not fold(story.title).words.isascii()
-    if len(slug_words) < MIN_HEADLINE_WORDS or is_transliterated:
+    url = urlsplit(reading.page.url)
+    if ID_PARAMETER.search(url.query):  # the path names only a script, such as "view_news_item.php"
         return False
-    slug_stems = _stems(" ".join(slug_words), story.language)
+    path = FILE_SUFFIX.sub("", unquote(url.path).rstrip("/"))
+    if path.isascii() and not fold(story.title).words.isascii():  # the headline is transliterated
+        return False
+    segments = path.split("/")
+    if not _has_words_of_headline(segments[-1]):
+        return False
+    slug_stems = _stems(" ".join(filter(_has_words_of_headline, segments)), story.language)
     return bool(slug_stems) and slug_stems.isdisjoint(_stems(f"{story.title} {text}", story.language))
+
+
+def _has_words_of_headline(segment: str) -> bool:
+    words = [part for part in re.split("[-_+ ]", segment) if part.isalpha()]  # an id has digits
+    return len(words) >= MIN_HEADLINE_WORDS
 
 
 def _may_be_about_the_site(reading: Reading) -> bool:

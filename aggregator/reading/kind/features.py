@@ -56,6 +56,7 @@ STORY_PATH = re.compile(
 SHORT_SLUG = re.compile(r"(?:^|/)(?!.*\d{3})(?:[^/?_-]*[_-]){0,2}[^/?_-]*\?")  # up to three words, and no id
 # A name, perhaps followed by "latest news, pictures and videos".
 TOPIC_TITLE = re.compile(r"(?P<name>\S+?(?: \S+?){0,3}?)(?:\W+(?:latest|news)\b(?:\W+\w+){0,8})?", re.I)
+DAY_PATH = re.compile(r"/20\d\d/\d\d/\d\d/[^\W\d]")  # with a slug, unlike the archive of that day
 ABOUT_TITLE = re.compile(r"about(?: us| me| this (?:site|blog)| (?P<name>.+))?", re.I)
 MIN_TOPIC_TEASERS = 4
 MAX_WORDS_PER_TEASER = 75  # in the body of a topic page
@@ -76,7 +77,7 @@ def page_features(reading: Reading, title: str, body: str, text: str) -> Mapping
     tens_of_words = max(1, len(words)) / 10
     is_unsigned = not (is_declared or reading.story.authors or reading.story.published)
     is_profile = (is_unsigned and title in body and is_person(title)) or _is_about_page(reading, title)
-    is_dated_post = reading.page.listed or (is_declared and reading.structured.published)
+    is_dated_post = reading.page.listed or (is_declared and reading.structured.published) or DAY_PATH.search(path)
     has_short_slug = bool(SHORT_SLUG.search(path))
     is_index = has_short_slug and not is_dated_post and is_post_index(reading, title, body)
     return {

@@ -18,12 +18,12 @@ MIN_TEASERS, MAX_TEASERS = 2, 200
 MAX_LINES = 200  # of the body, that are looked up in the teasers
 MIN_TEASER_SHARE = 0.8  # of the body; the rest may describe the section
 HEADLINE_TAGS = ("h1", "h2", "h3")
-LIVE = re.compile(r"\blive", re.I)  # each entry of a live blog may have a page too
+LIVE_OR_ROUND_UP = re.compile(r"\blive|\bround[- ]?up\b", re.I)  # each of their entries may have a page too
 
 
 def is_post_index(reading: Reading, title: str, body: str) -> bool:
     """Whether a page has neither a headline nor a printed date of its own, and its text is that of other pages."""
-    if count_words(title) > MAX_TITLE_WORDS or LIVE.search(title):
+    if count_words(title) > MAX_TITLE_WORDS or LIVE_OR_ROUND_UP.search(title):
         return False
     teasers = _find_teasers(reading)
     if len(teasers) < MIN_TEASERS:

@@ -24,10 +24,11 @@ def test_a_story_continues_after_an_advertisement(box: str, opening: str, cuts: 
     assert [line for line in story.body.split("\n\n") if line in TEXTS] == TEXTS
 
 
-def test_a_box_of_another_kind_does_not_continue_the_story() -> None:
+@pytest.mark.parametrize("layout", ["", "col "])
+def test_a_box_of_another_kind_does_not_continue_the_story(layout: str) -> None:
     other = "Glitter Post has been printed in the same shed by the harbour for forty years, and is read in ten lands."
     text = "".join(f"<p>{text}</p>" for text in TEXTS)
-    markup = f"<div class='article-body'>{text}</div><div class='house'><p>{other}</p></div>"
+    markup = f"<div class='{layout}article-body'>{text}</div><div class='{layout}house'><p>{other}</p></div>"
     assert other not in extract_story(make_article("", before=markup)).body
 
 

@@ -105,3 +105,9 @@ def test_the_prose_of_a_sidebar_is_not_the_text_of_a_video(box, rail, sidebar):
 def test_a_story_in_a_layout_that_is_called_sidebar_is_kept():
     columns = f"<div class='entry-content'>{BODY}</div><div>{RAIL}</div>"
     assert read_paragraphs(f"<article><h1>{TITLE}</h1></article><div class='sidebar'>{columns}</div>") == PARAGRAPHS
+
+
+def test_a_box_that_is_called_sidebar_is_kept_if_it_is_on_the_topic():
+    standfirst = "The singer has left the city for good, and her new neighbours are mostly seals, gulls and fishermen."
+    content = f"<header><h1>{TITLE}</h1><p>{standfirst}</p></header><div class='layout sidebar'>{BODY}</div>"
+    assert read_paragraphs(content, ())[-len(PARAGRAPHS) :] == PARAGRAPHS

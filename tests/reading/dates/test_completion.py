@@ -92,3 +92,12 @@ def test_no_part_of_a_date_is_taken_for_another(language: str, text: str, publis
 def test_an_impossible_offset_is_no_error() -> None:
     head = "<meta property='article:published_time' content='20270103T10:00+48:00'>"
     assert read_date("", head=head) == utc(2027, 1, 1, 10)
+
+
+def test_a_wrong_zone_does_not_date_a_story_a_year_ago() -> None:
+    assert read_date("Jan 3, 12:30 PM ET").date() == NOW.date()
+
+
+def test_a_day_in_a_time_element_stays_old_although_the_feed_dates_it_again() -> None:
+    page = make_page(make_article(before="<time>Nov 5</time>"), listed=NOW)
+    assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == utc(2026, 11, 5)

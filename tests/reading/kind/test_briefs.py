@@ -118,7 +118,16 @@ def test_a_page_without_a_word_of_its_address_is_no_brief(slug):
 
 
 @pytest.mark.parametrize(
-    "path", ["singer-loves-lighthouses", "short-news-4711", "film-music-stage/4711", "0abc1def-2fab-4cde-8bad-9fed0ace"]
+    "path",
+    [
+        "singer-loves-lighthouses",
+        "short-news-4711",
+        "view_news_item.php?id=4711",
+        "solano-buys-it/full-story-page",
+        "home-at-last-for-dr.-solano",
+        "film-music-stage/4711",
+        "0abc1def-2fab-4cde-8bad-9fed0ace",
+    ],
 )
 def test_an_address_with_a_shared_word_or_without_a_headline_raises_no_doubt(path):
     assert read(url=f"https://lantern.example/{path}", listed=FETCHED).body == BRIEF

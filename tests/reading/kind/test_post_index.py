@@ -37,11 +37,16 @@ def test_an_index_with_long_excerpts_is_a_listing(teaser: str, head: str) -> Non
         make_markup("The week", make_list(TEASER.replace("/2026/", "https://other.example/"))),
         make_markup("The week", make_list(TEASER.replace("/2026/", "#"))),
         make_markup("The regatta, live", make_list()),
+        make_markup("Monday gossip round-up", make_list()),
     ],
-    ids=["headline", "declared", "dated", "other outlets", "anchors", "live"],
+    ids=["headline", "declared", "dated", "other outlets", "anchors", "live", "round-up"],
 )
 def test_round_ups_and_live_blogs_stay_stories(markup: str) -> None:
     assert PARAGRAPHS[1] in extract_story(markup, f"{HOME}/the-week/").body
+
+
+def test_a_round_up_that_its_address_dates_stays_a_story() -> None:
+    assert extract_story(make_markup("The week", make_list()), f"{HOME}/2026/11/22/the-week/").kind == "story"
 
 
 def test_a_round_up_that_a_feed_dates_stays_a_story() -> None:
