@@ -16,6 +16,7 @@ _DATE_IN_PATH = re.compile(r"/(?:19|20)\d\d(?:[/-]\d\d?){1,2}(?:/|$)")  # "/2026
 _DATE_SEGMENT = re.compile(r"(?:19|20)\d\d(?:-\d\d?){0,2}|\d\d?")  # a segment that is a part of a date
 _STORY_ID_PARAMETER = re.compile(r"(?:^|&)(?:p|id|\w*(?:article|story|news|post)\w*)=\d+(?:&|$)", re.IGNORECASE)
 _NUMBER = re.compile(r"\d{4,}")  # long enough for the id of a story
+NUMBERED_INDEX = re.compile(r"/index(?P<number>\d{1,3})\.html?$")  # Pelican's further pages: "/index2.html"
 _FILE_EXTENSION = re.compile(
     r"\.(?:jpe?g|png|gif|webp|svg|css|js|xml|rss|json|pdf|mp[34]|zip|gz|ico|woff2?)$", re.IGNORECASE
 )
@@ -84,6 +85,8 @@ def is_listing(path: str) -> bool:
     segments = _segments(path)
     if not segments or _FILE_EXTENSION.search(path):
         return True
+    if index := NUMBERED_INDEX.search(path):  # in a story's folder, it is a page of that story
+        return not is_story(path[: index.start()])
     last = segments[-1].partition(".")[0]
     if _NO_STORY_FOLDERS & {*segments[:-1], last} or WORDS["topic_folders"] & {*segments[-2:-1], last}:
         return True

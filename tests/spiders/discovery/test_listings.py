@@ -4,6 +4,7 @@ import pytest
 
 from aggregator.spiders.discovery.links import MAX_LINKS, Link, UnreadableSource
 from aggregator.spiders.discovery.listings import parse_listing
+from aggregator.text.url_paths import is_listing
 
 URL = "https://www.example.com/celebrity/"
 
@@ -53,6 +54,8 @@ def test_links_are_resolved_against_the_base_element() -> None:
         (URL, '<a href="/more" aria-label="Next page">»</a>', "https://www.example.com/more"),
         (URL, '<a href="/pagina/2">Siguiente ›</a>', "https://www.example.com/pagina/2"),
         (URL, '<a rel="next" href="/r">R</a><a href="/celebrity/page/2/">2</a>', "https://www.example.com/r"),
+        (URL, '<a href="index2.html">&rang;</a>', URL + "index2.html"),
+        (URL + "index2.html", '<a href="index.html">1</a><a href="index3.html">3</a>', URL + "index3.html"),
         (URL, '<a href="/sport/page/2/">2</a>', None),
         (URL, '<a rel="next" href="/celebrity/">Next</a>', None),
         (URL + "page/9/", '<a href="/celebrity/page/8/">8</a>', None),
@@ -103,3 +106,8 @@ def test_a_page_may_start_with_an_xml_declaration() -> None:
 )
 def test_only_a_home_page_without_a_next_page_leads_to_all_posts(path: str, links: str, next_url: str | None) -> None:
     assert parse_listing(f"<body>{links}</body>".encode(), f"https://glint.example{path}").next == next_url
+
+
+def test_a_numbered_index_is_a_listing_unless_it_is_in_the_folder_of_a_story() -> None:
+    assert is_listing("/index3.html")
+    assert not is_listing("/2026/11/mira-solano-buys-a-lighthouse/index2.html")
