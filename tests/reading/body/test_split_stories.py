@@ -35,3 +35,23 @@ def test_a_box_of_another_kind_does_not_continue_the_story(layout: str) -> None:
 def test_a_paragraph_with_an_ampersand_in_an_address_is_kept() -> None:
     paragraph = "<p>She said that seats are sold at seats.example/?tour=7&amp;region=north from Friday.</p>"
     assert "?tour=7&region=north" in extract_story(make_article(paragraph + BODY)).body
+
+
+def test_a_round_up_of_linked_items_is_read_whole() -> None:
+    comments = [
+        "to our dismay",
+        "and wants it back",
+        "but stays friends",
+        "with bees",
+        "ouch",
+    ]
+    item = "<li><a href='/{0}.html'>Teo Brandt Paints Ladder Number {0} in the Old Harbour</a>, {1}.</li>"
+    items = "".join(item.format(number, comment) for number, comment in enumerate(comments))
+    header = (
+        "<header><h1>The Week in Gossip: Five Stories You Missed</h1><p>Posted on Fri 20 November 2026</p></header>"
+    )
+    tags = "<a href=/tag/stars>stars</a> <a href=/tag/gossip>gossip</a>"
+    opening = "<p>It was a busy week for the famous. Here is what our readers could not stop talking about.</p>"
+    text = f"<div class='entry-content'>{opening}<ul>{items}</ul><p>Come back next Friday for more.</p></div>"
+    body = extract_story(f"<html><body><article>{header}{text}<p>{tags}</p></article></body></html>").body
+    assert [comment for comment in comments if comment in body] == comments
