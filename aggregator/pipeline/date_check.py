@@ -8,7 +8,7 @@ from dataclasses import replace
 from aggregator.drops import Drop
 from aggregator.model import PRINTED_DATE_SOURCES, Page, Story
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
-from aggregator.revisions.merge import SAME_TEXT_SHARE
+from aggregator.revisions.merge import SAME_TEXT_SHARE, with_date_of
 from aggregator.revisions.substitutes import share_of_known_words
 
 
@@ -23,14 +23,7 @@ async def keep_stored_date(stored: Story, new: Story, page: Page, pool: ReaderPo
         return new
     if at_first_fetch.published == new.published:  # the outlet has corrected the date, or we read it better
         return new
-    return replace(
-        new,
-        published=stored.published,
-        published_source=stored.published_source,
-        published_confidence=stored.published_confidence,
-        published_precision=stored.published_precision,
-        published_offset=stored.published_offset,
-    )
+    return with_date_of(new, stored)
 
 
 def _may_have_drifted(stored: Story, new: Story) -> bool:

@@ -65,9 +65,8 @@ class TemplateProcess:
             end.settimeout(None)  # whatever default the program has set
         context = multiprocessing.get_context("fork")
         self._process = context.Process(target=_serve, args=(other_end, self._socket, modules))
-        mask = signal.pthread_sigmask(
-            signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM}
-        )  # the new process inherits this
+        # The new process inherits this mask.
+        mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
         try:
             self._process.start()
         finally:
