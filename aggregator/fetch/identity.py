@@ -13,7 +13,11 @@ MAX_CONTACT_CHARS = 200
 # Earlier releases wrote this into each new project. Nobody can be reached there, so it counts as no contact.
 DEFAULT_CONTACT = "https://github.com/celebrity-aggregator"
 # A crawler's user agent may begin like a browser's, as in "Mozilla/5.0 (compatible; GossipDesk/1.0)".
-_BROWSER_PRODUCTS = frozenset({"mozilla", "applewebkit", "chrome", "firefox", "gecko", "mobile", "safari", "version"})
+_BROWSER_PRODUCT = re.compile(
+    r"mozilla|applewebkit|gecko|trident|presto|mobile|version|safari|msie|firefox|fxios"
+    r"|(headless)?chrome|chromium|crios|edg(e|a|ios)?|opr|opera|vivaldi|samsungbrowser|yabrowser",
+    re.IGNORECASE,
+)
 _COMPATIBLE_PRODUCT = re.compile(r"compatible;\s*([\w.-]+)", re.IGNORECASE)
 _VERSIONED_PRODUCT = re.compile(r"[\s(;]([\w.-]+)/\d")
 
@@ -34,7 +38,7 @@ def robots_name(robots_agent: str | None, agent: str = PRODUCT) -> str:
     text = robots_agent or agent
     first_name = re.split(r"[/(]", text)[0].strip()
     names: list[str] = [first_name, *_COMPATIBLE_PRODUCT.findall(text), *_VERSIONED_PRODUCT.findall(text)]
-    return next((name for name in names if name.lower() not in _BROWSER_PRODUCTS), first_name)
+    return next((name for name in names if not _BROWSER_PRODUCT.fullmatch(name)), first_name)
 
 
 def user_agent(contact: str) -> str:

@@ -38,6 +38,8 @@ def test_the_default_contact_of_earlier_releases_is_not_sent() -> None:
         "Mozilla/5.0 (compatible; GossipDesk/1.0; +https://news.example/bot)",
         "Mozilla/5.0 AppleWebKit/537.36 (KHTML, like Gecko; compatible; GossipDesk) Chrome/120.0 Safari/537.36",
         "Mozilla/5.0 (X11; Linux x86_64) Gecko/20100101 Firefox/128.0 GossipDesk/1.0",
+        "Mozilla/5.0 (compatible; MSIE 10.0; Windows NT 6.1; Trident/6.0) GossipDesk/1.0",
+        "Mozilla/5.0 HeadlessChrome/120.0 Safari/537.36 Edg/120.0 OPR/106.0 GossipDesk/1.0",
     ],
 )
 def test_the_crawlers_own_name_is_found_in_a_user_agent(agent: str) -> None:
