@@ -8,12 +8,14 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.errors import BadInput
+from aggregator.index.takedowns import normalise_url
 from aggregator.pipeline.import_dates import detect_day_first
 from aggregator.pipeline.import_fields import FIELD_NAMES, FULL_URL, REQUIRED_FIELDS, find_field, map_fields
 from aggregator.pipeline.import_guesses import find_address_column, find_date_columns, parse_address, parse_past_date
 from aggregator.pipeline.import_records import read_exported_state
 from aggregator.pipeline.import_values import is_missing
 from aggregator.text import json_records, tables
+from aggregator.text.json_layout import RecordOutline
 from aggregator.text.printable import sanitize
 
 MAX_NAMED_COLUMNS = 5  # in a note
@@ -123,10 +125,15 @@ class ImportReader:
             yield _FileRecord(f"line {row.line}", fields, row.cells, row.error)
 
     def _scan_json(self, report: tables.Warn) -> Iterator[_FileRecord]:
-        for record in json_records.read_json_records(self._path, self._is_record, report):
+        for record in json_records.read_json_records(self._path, self._is_record, report, self._outline):
             fields = record.fields or {}
             cells = {name: _unwrap_single(value) for name, value in fields.items()}
             yield _FileRecord(f"record {record.number}", fields, cells, record.error)
+
+    def _outline(self, fields: Mapping[str, Any]) -> RecordOutline:
+        values = map_fields(fields)
+        url = values["url"] or fields.get(self._url_column) or ""
+        return RecordOutline(normalise_url(str(url)), len(str(values["body"] or "")), bool(values["published"]))
 
 
 def _unwrap_single(value: Any) -> Any:

@@ -10,6 +10,18 @@ MAX_NAMED_PARTS = 20  # in a note
 IsRecord = Callable[[Mapping[str, Any]], bool]
 
 
+@dataclass(frozen=True, slots=True)
+class RecordOutline:
+    """What is needed to compare records. url: in its canonical form, or empty."""
+
+    url: str = ""
+    text_chars: int = 0
+    has_date: bool = False
+
+
+Outline = Callable[[Mapping[str, Any]], RecordOutline]
+
+
 @dataclass(frozen=True, slots=True, eq=False)
 class _DocumentPart:
     """A list in a document, or a single object. name: the keys that lead to it, such as "response.docs"."""
@@ -24,6 +36,7 @@ class RecordFinder:
     """is_record: whether an object is a record rather than a container of records."""
 
     is_record: IsRecord
+    outline: Outline
 
     def find(self, document: Any, report: Callable[[str], object]) -> list[Any]:
         """Return the items of all parts that have records. If there is none, the document stands for its records.
@@ -31,16 +44,21 @@ class RecordFinder:
         report: gets a note if several parts are used, and one if a part with objects is left out.
         """
         parts = list(self._split(document, name="", depth=0))
-        chosen = self._choose(parts)
+        main = self._find_main_part(document, parts)
+        chosen = self._choose(parts, main)
         if not chosen:
             return document if isinstance(document, list) else [document]
+        records = list(chosen[0].items)
         if len(chosen) > 1:
             report(f"the records are taken from {_describe(chosen)}")
+            records = self._merge(chosen, main)
+        if repeats := sum(len(part.items) for part in chosen) - len(records):
+            report(f"records that are not used, because another part has their URL with as much text: {repeats:,}")
         unused = set(parts).difference(chosen)
         if left_out := [part for part in parts if part in unused and _has_containers(part.items)]:
             advice = "if they have stories, import each from a file of its own"
             report(f"parts of the file that are not used: {_describe(left_out)}; {advice}")
-        return [item for part in chosen for item in part.items]
+        return records
 
     def _split(self, value: Any, name: str, depth: int) -> Iterator[_DocumentPart]:
         if isinstance(value, list):
@@ -64,16 +82,44 @@ class RecordFinder:
                 others.append(item)
         yield _DocumentPart(name, others)
 
-    def _choose(self, parts: list[_DocumentPart]) -> list[_DocumentPart]:
-        """Return the parts with records, except for those that rather describe the file."""
-        candidates = [part for part in parts if self._has_titled_record(part.items)]
-        if not candidates:
-            candidates = [part for part in parts if any(map(self.is_record, _objects(part.items)))]
-        listed_fields = {frozenset(item) for part in candidates if part.is_list for item in _objects(part.items)}
-        if not listed_fields:
-            return candidates
-        # A single object beside a list may be the top story. If it has other fields, it is rather the feed itself.
-        return [part for part in candidates if part.is_list or frozenset(part.items[0]) in listed_fields]
+    def _find_main_part(self, document: Any, parts: list[_DocumentPart]) -> _DocumentPart | None:
+        """Return the part with the longest list of records, which is used whatever the others look like."""
+        longest = self._find_longest_list(document, depth=0)
+        return next((part for part in parts if longest and any(item is longest[0] for item in part.items)), None)
+
+    def _find_longest_list(self, value: Any, depth: int) -> list[Any]:
+        if isinstance(value, dict) and not self.is_record(value) and depth < MAX_DEPTH:
+            return max((self._find_longest_list(child, depth + 1) for child in value.values()), key=len, default=[])
+        items = value if isinstance(value, list) else [value]
+        return items if any(map(self.is_record, _objects(items[:1]))) else []
+
+    def _choose(self, parts: list[_DocumentPart], main: _DocumentPart | None) -> list[_DocumentPart]:
+        """Return the main part, the lists that look most like stories, and the parts that have the same fields.
+
+        A menu has neither texts nor dates. A single object with other fields than the lists is rather the feed itself.
+        """
+        candidates = [part for part in parts if any(map(self.is_record, _objects(part.items)))]
+        best = [part for part in candidates if part.is_list] or candidates
+        best = [part for part in best if self._has_text_or_date(part.items)] or best
+        best = [part for part in best if self._has_titled_record(part.items)] or best
+        fields = {frozenset(item) for part in best for item in _objects(part.items) if self.is_record(item)}
+        if main and main.is_list:
+            fields.add(frozenset(_objects(main.items)[0]))
+        return [part for part in candidates if part is main or fields & set(map(frozenset, _objects(part.items)))]
+
+    def _merge(self, parts: list[_DocumentPart], main: _DocumentPart | None) -> list[Any]:
+        """Return the items of the parts. Each URL is taken from the part with most text, so that no teaser wins."""
+        rows = []
+        for part in parts:
+            for item in part.items:
+                is_record = isinstance(item, dict) and self.is_record(item)
+                rows.append((part, item, self.outline(item) if is_record else RecordOutline()))
+        best_last = sorted(rows, key=lambda row: (row[2].text_chars, row[0] is main))
+        owners = {outline.url: part for part, _, outline in best_last}
+        return [item for part, item, outline in rows if not outline.url or owners[outline.url] is part]
+
+    def _has_text_or_date(self, items: Sequence[Any]) -> bool:
+        return any(outline.text_chars or outline.has_date for outline in map(self.outline, _objects(items)))
 
     def _has_titled_record(self, items: Sequence[Any]) -> bool:
         """Return whether an item is a record even without its field `name`. Authors and sources have a URL too."""
@@ -85,6 +131,8 @@ class RecordFinder:
         """Return whether an object holds records by their ids."""
         children = _objects(list(value.values()))
         if len(children) < len(value):
+            return False
+        if any(self._find_longest_list(child, depth=1) for child in children if not self.is_record(child)):
             return False
         return sum(map(self.is_record, children)) > max(1, len(value) / 2)
 

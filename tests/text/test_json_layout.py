@@ -3,17 +3,22 @@
 import pytest
 from hypothesis import given, strategies
 
-from aggregator.text.json_layout import RecordFinder
+from aggregator.text.json_layout import RecordFinder, RecordOutline
 
 BOAT, JURY, ALBUM = ({"title": key, "url": f"https://quay.example/{key}"} for key in ("boat", "jury", "album"))
 SOURCE = {"name": "Quay", "url": "https://quay.example/"}
 BROKEN = {"title": "Ferry"}
+STORIES = [BOAT | {"body": "It sank at noon."}, JURY | {"body": "It met at noon."}]
+
+
+def outline(fields):
+    return RecordOutline(fields.get("url", ""), len(fields.get("body", "")))
 
 
 def find(document):
     """Return the records, and the notes as one text."""
     notes = []
-    finder = RecordFinder(lambda fields: "url" in fields and ("title" in fields or "name" in fields))
+    finder = RecordFinder(lambda fields: "url" in fields and ("title" in fields or "name" in fields), outline)
     return finder.find(document, notes.append), "\n".join(notes)
 
 
@@ -38,9 +43,9 @@ def test_a_broken_record_is_returned_with_its_neighbours(document):
     assert find(document)[0] == [BROKEN, BOAT, JURY]
 
 
-@pytest.mark.parametrize("other", [[SOURCE, SOURCE], [BROKEN], {**JURY, "generator": "x"}, {"a": {"b": {"c": [JURY]}}}])
+@pytest.mark.parametrize("other", [[SOURCE], [BROKEN], {**JURY, "generator": "x"}, {"a": {"b": {"c": [JURY]}}}])
 def test_a_part_that_is_left_out_is_named(other):
-    records, notes = find({"other": other, "items": [BOAT]})
+    records, notes = find({"items": [BOAT], "other": other})
     assert records == [BOAT]
     assert "not used: 'other" in notes
 
@@ -61,3 +66,20 @@ def test_no_record_is_repeated_or_dropped_without_a_note(document):
     records, notes = find(document)
     dropped = str(document).count(BOAT["url"]) - str(records).count(BOAT["url"])
     assert dropped == 0 or (dropped > 0 and "not used" in notes)
+
+
+@pytest.mark.parametrize("count", [1, 3])
+def test_a_teaser_does_not_replace_its_story(count):
+    assert find({"items": STORIES, "most_read": [BOAT | {"body": "It sank"}] * count})[0] == STORIES
+
+
+def test_the_longest_list_is_used_even_if_its_headlines_are_called_name():
+    named = [{"name": story["title"], "url": story["url"]} for story in STORIES]
+    assert find({"value": named, "related": [ALBUM]})[0][:2] == named
+
+
+@pytest.mark.parametrize("others", [{"menu": [ALBUM]}, {"feed": ALBUM, "source": SOURCE}])
+def test_links_beside_stories_are_left_out_and_named(others):
+    records, notes = find(others | {"data": {"items": STORIES}})
+    assert records == STORIES
+    assert all(repr(name) in notes for name in others)
