@@ -56,7 +56,7 @@ def test_no_occupation_rules_out_somebody_who_is_listed_without_one(add_story, d
 )
 def test_an_imported_stage_name_finds_its_stories(add_story, run, data_dir, row, words):
     stage_name, full_name, _ = row.split(",")
-    assert "only beside" not in import_table(run, data_dir, row)
+    assert "in the same story" not in import_table(run, data_dir, row)
     assert add_story(f"{stage_name} {words}", f"On Friday, {stage_name} {words}.").id in find_ids(full_name)
 
 
@@ -83,3 +83,23 @@ def test_a_digest_with_room_has_news_about_an_unlisted_person(add_story, run):
 def test_a_prize_is_no_person(add_story, prize):
     story = add_story("A show closes", f"It is by {prize} director Ida Wendle and {prize} Laura Orrery, who said so.")
     assert {person.name for person in story.names} == {"Ida Wendle", "Laura Orrery"}
+
+
+@pytest.mark.parametrize("words", ["Award-Winning Actress Dies at 90", "Joins Tony Award-Winning Musical"])
+def test_the_subject_before_a_prize_is_kept(add_story, words):
+    story = add_story(f"Helen Drabblewick {words}", "The actor Helen Drabblewick was in many plays.")
+    assert [(person.name, person.role) for person in story.names] == [("Helen Drabblewick", "about")]
+
+
+@pytest.mark.parametrize("word", ["Nunca", "Gestern", "Merrowick"])
+def test_a_stage_name_with_another_meaning_does_not_count_alone(add_story, run, data_dir, word):
+    assert "will count alone" not in import_table(run, data_dir, f"{word},Udo Brackelmann,rapper")
+    story = add_story(f"{word} sued over a crash", f"{word} was sued on Friday.")
+    assert story.id not in find_ids("Udo Brackelmann")
+
+
+def test_the_import_says_when_each_stage_name_counts(run, data_dir):
+    messages = import_table(run, data_dir, "Zuvie,Han Seorin,singer\nZuv,Park Dalhoon,singer\nLantern,Pyo Raon,singer")
+    assert re.search(r"count alone:\s+Zuvie\n", messages)
+    assert re.search(r"the person's work:\s+Zuv\n", messages)
+    assert re.search(r"in the same story:\s+Lantern\n", messages)

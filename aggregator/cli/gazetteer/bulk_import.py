@@ -14,6 +14,7 @@ from aggregator.people.gazetteer.changes.imported import ImportedPerson
 from aggregator.people.gazetteer.imports.foreign import QUERY
 from aggregator.people.gazetteer.imports.importing import ImportReport, SkipReason
 from aggregator.people.gazetteer.imports.intake import import_people
+from aggregator.people.gazetteer.imports.stage_names import AliasNeed
 from aggregator.text.printable import sanitize
 
 ADVICE = {
@@ -92,7 +93,9 @@ def _print_report(report: ImportReport) -> None:
     print_message(f"{report.rows} rows: {people}; {report.aliases} aliases added")
     for note in report.notes:
         print_message(f"  {note}")
-    _print_dependent(report)
+    _print_one_word(report, AliasNeed.NOTHING, "alone")
+    _print_one_word(report, AliasNeed.FULL_NAME_OR_WORK, "only beside the full name or words about the person's work")
+    _print_one_word(report, AliasNeed.FULL_NAME, "only beside the full name, in the same story")
     _print_skipped(
         report.aliases_left_out, "aliases skipped: they belong to another person", report, SkipReason.ALIAS_IN_USE
     )
@@ -109,18 +112,21 @@ def _print_report(report: ImportReport) -> None:
         print_message(f"  and {report.unreadable - len(report.invalid_rows)} more")
 
 
-def _print_dependent(report: ImportReport) -> None:
-    """Print the aliases that don't count alone, and the commands that change that for the first of them."""
-    if not report.dependent_aliases:
+def _print_one_word(report: ImportReport, need: AliasNeed, when: str) -> None:
+    """Print the aliases that have this need, and the commands that change that for the first of them."""
+    aliases = report.one_word_aliases.get(need)
+    if not aliases:
         return
-    aliases = [alias for alias, _ in report.dependent_aliases]
-    print_message("  these aliases of one word will count only beside the full name, in the same story:")
-    print_message(f"    {sanitize('; '.join(aliases))}")
-    if report.dependent_count > len(aliases):
-        print_message(f"    and {report.dependent_count - len(aliases)} more")
-    alias, person_id = report.dependent_aliases[0]
+    print_message(f"  these aliases of one word will count {when}:")
+    print_message(f"    {sanitize('; '.join(alias for alias, _ in aliases))}")
+    if rest := report.one_word_counts[need] - len(aliases):
+        print_message(f"    and {rest} more")
+    alias, person_id = aliases[0]
     command = sanitize(shlex.join(["aggregator", "people", "alias", person_id, alias]))
-    print_message(f"    to let one count alone, remove it and add it again: `{command} --remove`, then `{command}`")
+    if need is AliasNeed.NOTHING:
+        print_message(f"    if one also means something else, remove it: `{command} --remove`")
+    else:
+        print_message(f"    to let one count alone, remove it and add it again: `{command} --remove`, then `{command}`")
 
 
 def _print_skipped(count: int, description: str, report: ImportReport, *reasons: SkipReason) -> None:

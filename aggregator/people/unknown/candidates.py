@@ -61,7 +61,7 @@ def find_candidates(
         if resolved.issuperset(range(start, run.end())):
             continue
         run_tokens = [_make_token(word[0], start + word.start()) for word in _CAPITALISED_WORD.finditer(run[0])]
-        segments = _split_run(run_tokens, vocabulary) if "-" in run[0] else (run_tokens,)
+        segments = _split_run(passage, run_tokens, vocabulary) if "-" in run[0] else (run_tokens,)
         for index, tokens in enumerate(segments):
             if passage.style == "sentence" and _is_introduced(passage, tokens, vocabulary):
                 spans: Iterable[tuple[int, int]] = ((0, 1),)
@@ -88,14 +88,17 @@ def _is_introduced(passage: StoryPassage, tokens: Sequence[_Token], vocabulary: 
     return passage.adjacent_word_before(start) in english_names.OCCUPATIONS
 
 
-def _split_run(tokens: Sequence[_Token], vocabulary: Vocabulary) -> Iterator[Sequence[_Token]]:
-    """Split a run that has hyphens, and leave out its prizes: "Jane Doe Joins Tony Award-Winning Musical"."""
+def _split_run(passage: StoryPassage, tokens: Sequence[_Token], vocabulary: Vocabulary) -> Iterator[Sequence[_Token]]:
+    """Split a run that has hyphens, and leave out its prizes: "Jane Doe Joins Tony Award-Winning Musical".
+
+    In title case, the words before a prize may be the subject: "Jane Doe Award-Winning Actress Dies".
+    """
     segment: list[_Token] = []
     for token in tokens:
         if not _PRIZE_WORD.search(token.folded):
             segment.append(token)
             continue
-        while segment and not vocabulary.is_ordinary(segment[-1].folded):
+        while passage.style == "sentence" and segment and not vocabulary.is_ordinary(segment[-1].folded):
             segment.pop()  # the rest of the prize's name
         yield from _split_at_hyphens(segment)
         segment = []

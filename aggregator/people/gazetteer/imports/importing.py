@@ -1,5 +1,6 @@
 """Decides what an import adds: only data that is missing, and no name that belongs to someone else."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from enum import Enum, auto
@@ -9,7 +10,7 @@ from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
 from aggregator.people.gazetteer.imports import occupations
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
 from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
-from aggregator.people.gazetteer.imports.stage_names import BESIDE_FULL_NAME, choose_conditions
+from aggregator.people.gazetteer.imports.stage_names import AliasNeed, choose_conditions
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.spelling.fold import key
 
@@ -36,7 +37,7 @@ class ImportReport:
     little_known: skipped for too few Wikipedia articles. unreadable: the number of invalid rows.
     invalid_rows: the first of those. notes: messages about assumptions and skipped values.
     skipped_names: the first of the names that were left out, by reason.
-    dependent_count: the aliases that count only beside the full name. dependent_aliases: the first, each with its id.
+    one_word_counts: the aliases of one word, by what they need. one_word_aliases: the first, each with its id.
     """
 
     rows: int = 0
@@ -52,14 +53,14 @@ class ImportReport:
     invalid_rows: list[InvalidRow] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     skipped_names: dict[SkipReason, list[str]] = field(default_factory=dict)
-    dependent_count: int = 0
-    dependent_aliases: list[tuple[str, str]] = field(default_factory=list)
+    one_word_counts: Counter[AliasNeed] = field(default_factory=Counter)
+    one_word_aliases: dict[AliasNeed, list[tuple[str, str]]] = field(default_factory=dict)
 
-    def add_dependent(self, alias: str, person_id: str) -> None:
-        """Count an alias that needs the full name in the same story, and keep it for the report."""
-        self.dependent_count += 1
-        if len(self.dependent_aliases) < MAX_REPORTED_NAMES:
-            self.dependent_aliases.append((alias, person_id))
+    def add_one_word(self, alias: str, person_id: str, need: AliasNeed) -> None:
+        """Count an alias of one word, and keep it for the report."""
+        self.one_word_counts[need] += 1
+        if self.one_word_counts[need] <= MAX_REPORTED_NAMES:
+            self.one_word_aliases.setdefault(need, []).append((alias, person_id))
 
     def skip(self, name: str, reason: SkipReason) -> None:
         """Count a name that is left out, and keep it for the report."""
@@ -135,7 +136,7 @@ def _enrich_person(
 ) -> ImportedPerson | None:
     names = _select_aliases(existing.slug, (row.name, *row.aliases), lookup, report)
     all_occupations = existing.occupations.union(row.occupations)
-    aliases = tuple(_add_conditions(name, existing.slug, row, all_occupations, report) for name in names)
+    aliases = tuple(_add_conditions(name, existing.slug, row, all_occupations, lookup, report) for name in names)
     qid = None if existing.qid else row.qid
     born = None if existing.born else row.born
     if not (aliases or qid or born):
@@ -166,7 +167,7 @@ def _add_person(
     new_id = _choose_id(row, lookup)
     other_names = (alias for alias in row.aliases if key(alias) != key(row.name))
     names = _select_aliases(new_id, other_names, lookup, report)
-    aliases = tuple(_add_conditions(name, new_id, row, row.occupations, report) for name in names)
+    aliases = tuple(_add_conditions(name, new_id, row, row.occupations, lookup, report) for name in names)
     report.added += 1
     report.aliases += len(aliases)
     if topics:
@@ -197,9 +198,12 @@ def _select_aliases(owner: str, names: Iterable[str], lookup: PeopleLookup, repo
     return tuple(aliases.values())
 
 
-def _add_conditions(alias: str, owner: str, row: PersonRow, jobs: Iterable[str], report: ImportReport) -> str:
+def _add_conditions(
+    alias: str, owner: str, row: PersonRow, jobs: Iterable[str], lookup: PeopleLookup, report: ImportReport
+) -> str:
     """The alias as it is stored, with the conditions that one word needs. jobs: the occupations of its owner."""
-    conditions = () if " " in key(alias) else choose_conditions(alias, row, jobs)
-    if conditions == BESIDE_FULL_NAME:
-        report.add_dependent(alias, owner)
+    if " " in key(alias):
+        return alias
+    conditions = choose_conditions(alias, row, jobs, lookup)
+    report.add_one_word(alias, owner, AliasNeed.from_conditions(conditions))
     return f"{alias} {{{', '.join(conditions)}}}" if conditions else alias

@@ -52,6 +52,7 @@ class PeopleLookup:
         couple_names = (couple.name for couple in draft.couples)
         group_names = (alias.text for group in draft.groups for alias in group.aliases)
         self._add_names(NO_OWNER, (*draft.phrases, *draft.rejected, *couple_names, *group_names))
+        self._name_parts = {word for (name,) in self._db.execute("SELECT name FROM names") for word in name.split()}
 
     def __enter__(self) -> Self:
         return self
@@ -95,6 +96,10 @@ class PeopleLookup:
     def is_name_in_use(self, name: str) -> bool:
         """Whether the name belongs to a person, couple, group or work, or was rejected."""
         return bool(self._db.execute("SELECT 1 FROM names WHERE name = ?", (key(name),)).fetchone())
+
+    def is_part_of_name(self, word: str) -> bool:
+        """Whether a folded word was in a name before the import, be it that of a person, a brand or a work."""
+        return word in self._name_parts
 
     def _select_people(self, where: str, value: str) -> tuple[KnownPerson, ...]:
         rows = self._db.execute(f"SELECT slug, qid, born, occupations, retired FROM people {where}", (value,))
