@@ -10,7 +10,7 @@ from aggregator.people import Gazetteer
 from aggregator.query.keywords import KEYWORDS
 from aggregator.query.nodes import ExactField, Node, all_of
 from aggregator.query.site_addresses import PATH_NOTE, has_path
-from aggregator.search.lookup import build_filters, parse_time_range
+from aggregator.search.lookup import build_filters, find_name, parse_time_range
 from aggregator.search.one_word import find_searched_name
 from aggregator.text.days import Clock
 
@@ -56,11 +56,14 @@ def resolve_filters(
     unknown_name_error: Callable[[str], UnknownPerson],
     *,
     dashes: str = "",
+    guesses_words: bool = True,
 ) -> ResolvedFilters:
     """Return one query for all filters, and the notes on them. Raises BadInput, UnknownPerson.
 
     gazetteer: is called only if there is a name. dashes: what stands before the name of a filter in an error.
+    guesses_words: whether the stories may decide whom one word means.
     """
+    find = find_searched_name if guesses_words else find_name
     nodes: list[Node] = []
     notes: list[str] = []
     for field in filters.list_fields():
@@ -69,7 +72,7 @@ def resolve_filters(
             nodes += build_filters({cast(ExactField, field): values}, index)
             continue
         for name in values:
-            found = find_searched_name(name, gazetteer(), index, is_about=field == "about")
+            found = find(name, gazetteer(), index, is_about=field == "about")
             if found is None:
                 raise unknown_name_error(name)
             nodes.append(found.query)

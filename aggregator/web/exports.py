@@ -17,6 +17,7 @@ from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.requests.parameters import SearchParams, run_search
 from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import serialize_results
+from aggregator.web.views.word_notes import build_notes_header, list_word_notes
 
 router = APIRouter(include_in_schema=False)
 ExportFormat = Literal["xlsx", "csv", "jsonl"]
@@ -44,7 +45,8 @@ def export_search(form: ExportFormat, params: Annotated[SearchParams, Query()], 
         body = build_workbook(rows)[0] if form == "xlsx" else _to_csv(rows)
     filename = quote(f"{params.q[:60].strip() or 'stories'}.{form}")
     headers = {"Content-Disposition": f"attachment; filename=\"stories.{form}\"; filename*=UTF-8''{filename}"}
-    return Response(body, media_type=MEDIA_TYPES[form], headers=headers)
+    notes = list_word_notes(context, (*params.celebrity, *params.about, *result.guesses))
+    return Response(body, media_type=MEDIA_TYPES[form], headers=headers | build_notes_header(notes))
 
 
 def _row(story: StorySummary, context: AppContext) -> tuple[str | date, ...]:

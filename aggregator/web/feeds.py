@@ -92,7 +92,9 @@ def get_search_feed(
 ) -> Response:
     """The newest stories of a search, whatever `sort` says. Stories are not grouped by event."""
     newest_first = params.model_copy(update={"sort": "newest"})
-    result = run_search(newest_first, context, limit=STORIES_PER_FEED, highlighted=False, is_by_event=False)
+    result = run_search(
+        newest_first, context.without_guesses, limit=STORIES_PER_FEED, highlighted=False, is_by_event=False
+    )
     subject, path = search_title(context, params)
     return _feed_response(subject or "All stories", path, result, form, request, context)
 

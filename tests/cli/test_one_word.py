@@ -1,7 +1,9 @@
 """One word finds the person who has the stories, in every interface and on every kind of index."""
 
+import json
 from contextlib import closing
 from unittest.mock import Mock
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
@@ -16,6 +18,8 @@ from aggregator.programs.assistants import AssistantTools
 from aggregator.search.one_word import find_searched_name
 from aggregator.service.context import AppContext
 from aggregator.web.manage.watch_search import join_query
+from aggregator.web.readers import ReaderState
+from aggregator.web.views.followed import followed_searches
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.stories import make_story, unique_body
 from tests.support.web import NOW, get_json, get_page, make_app_from_context, make_client
@@ -217,3 +221,31 @@ def test_a_command_that_stores_something_refuses_a_word_and_offers_an_id(run, co
 def test_the_form_of_a_watch_offers_an_id(context):
     with pytest.raises(BadInput, match="whose id is zelda-tarnwick"):
         join_query(context.gazetteer, "Zelda", "", False, context.index)
+
+
+@pytest.mark.parametrize(
+    "query",
+    ["celebrity:({} OR Wren)", "celebrity: {}", 'about:"{}" NOT (about:Tarnwick ferry)', "about:({} -Tarnwick)"],
+)
+def test_every_link_that_stores_a_search_keeps_to_the_person_shown(client, query):
+    page = get_page(client, f"/search?q={query.format('Tarnwick')}")
+    feeds = page.xpath("//@href[starts-with(., '/feeds/search') and contains(., '?')]")
+    (followed,) = page.xpath("//@value[contains(., 'q=') and not(starts-with(., '/'))]")
+    watch = page.xpath("//@href[starts-with(., '/watches/new?')]")[0]
+    assert len(feeds) == 5
+    for link in (*feeds, "?" + followed[followed.index("q=") :], watch):
+        assert [query.format("zelda-tarnwick")] in parse_qs(urlsplit(link).query).values()
+
+
+@pytest.mark.parametrize("search", ["celebrity=Tarnwick", "q=about:Tarnwick"])
+def test_a_feed_and_a_followed_search_keep_to_the_list(client, context, search):
+    assert client.get(f"/feeds/search.json?{search}").json()["items"] == []
+    (followed,) = followed_searches(context, ReaderState(searches=(f"{search}&since=2000-01-01",)))
+    assert followed.stories == 0
+
+
+def test_a_timeline_and_a_list_say_whom_they_mean(client):
+    assert get_json(client, "/search/timeline", q="about:Tarnwick")["notes"] == [NOTE]
+    for path in ("/api/v1/clusters", "/api/v1/threads", "/search.csv"):
+        assert json.loads(client.get(f"{path}?celebrity=Tarnwick").headers["Search-Notes"]) == [NOTE]
+        assert "Search-Notes" not in client.get(f"{path}?celebrity=Wren").headers

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Literal
 
-from fastapi import APIRouter, Query
+from fastapi import APIRouter, Depends, Query
 from pydantic import Field
 
 from aggregator.web.api.responses import documented
@@ -17,6 +17,7 @@ from aggregator.web.views.clusters import (
     top_clusters,
     weightiest_clusters,
 )
+from aggregator.web.views.word_notes import add_notes_header
 
 router = APIRouter(prefix="/clusters", tags=["clusters"])
 _MOVE_RESPONSES = documented("placed", 401, 403, 404, 409)
@@ -35,7 +36,9 @@ class ClusterListParams(FilterParams, extra="forbid"):
     ] = "heat"
 
 
-@router.get("", responses=documented("clusters", 404), summary="The hottest clusters")
+@router.get(
+    "", dependencies=[Depends(add_notes_header)], responses=documented("clusters", 404), summary="The hottest clusters"
+)
 def list_clusters(params: Annotated[ClusterListParams, Query()], context: CurrentContext) -> tuple[ClusterSummary, ...]:
     """The hottest among the largest clusters that have a matching story, or the most important."""
     find = {"heat": hottest_clusters, "weight": weightiest_clusters, "top": top_clusters}[params.sort]

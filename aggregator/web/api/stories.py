@@ -1,5 +1,6 @@
 """Endpoints for searching stories and for getting one by id."""
 
+from dataclasses import replace
 from typing import Annotated
 
 from fastapi import APIRouter, Query
@@ -12,6 +13,7 @@ from aggregator.web.views.lookup import FACETS, facet_counts, load_story
 from aggregator.web.views.schemas import StoryDetail, StoryPage
 from aggregator.web.views.serializers import serialize_results
 from aggregator.web.views.timelines import PeriodParams, Timeline, build_timeline
+from aggregator.web.views.word_notes import list_word_notes
 
 router = APIRouter(tags=["stories"])
 
@@ -42,7 +44,9 @@ def get_search_timeline(params: Annotated[SearchTimelineParams, Query()], contex
     12 months. The default time zone is the server's TIMEZONE.
     """
     result = run_search(params, context, limit=0, highlighted=False, is_by_event=False)
-    return build_timeline(context, result.search.query, params, params, result.search.stand_ins, result.parsed)
+    timeline = build_timeline(context, result.search.query, params, params, result.search.stand_ins, result.parsed)
+    notes = list_word_notes(context, (*params.celebrity, *params.about, *result.guesses))
+    return replace(timeline, notes=(*timeline.notes, *notes))
 
 
 @router.get("/stories/{key}", responses=documented("story", 404), summary="One story with its revisions")

@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Path, Query
+from fastapi import APIRouter, Depends, Path, Query
 from pydantic import Field
 
 from aggregator.web.api.responses import documented
@@ -10,6 +10,7 @@ from aggregator.web.requests.dependencies import CurrentContext, ReviewKey, Thre
 from aggregator.web.requests.parameters import FilterParams, filter_query
 from aggregator.web.views import threads
 from aggregator.web.views.threads import MAX_THREADS, ThreadMembership, ThreadSummary
+from aggregator.web.views.word_notes import add_notes_header
 
 router = APIRouter(prefix="/threads", tags=["threads"])
 EventId = Annotated[
@@ -30,7 +31,9 @@ class ThreadListParams(FilterParams, extra="forbid"):
     limit: Annotated[int, Field(ge=1, le=MAX_THREADS, description="The maximum number of threads.")] = 10
 
 
-@router.get("", responses=documented("threads", 404), summary="The largest threads")
+@router.get(
+    "", dependencies=[Depends(add_notes_header)], responses=documented("threads", 404), summary="The largest threads"
+)
 def list_threads(params: Annotated[ThreadListParams, Query()], context: CurrentContext) -> tuple[ThreadSummary, ...]:
     """The running stories with most matching stories. Pass `since` for the current ones."""
     return context.cache.get_or_set(

@@ -1,12 +1,14 @@
 """Replaces what a search has guessed, so that a watch, a feed or a followed search keeps to what the reader saw."""
 
 import re
+from dataclasses import replace
 
+from aggregator.query.parser import parse
 from aggregator.search import SearchResult
 from aggregator.service.context import AppContext
 from aggregator.web.requests.parameters import SearchParams
 
-_WORD_IN_FIELD = re.compile(r"""(?<![\w-])((?:celebrity|about|with):)("[^"\s]+"|[\w'’-]+)""", re.IGNORECASE)
+MAX_PINNED_WORDS = 30  # the query is parsed again for each
 
 
 def pin_filters(context: AppContext, params: SearchParams) -> SearchParams:
@@ -16,14 +18,29 @@ def pin_filters(context: AppContext, params: SearchParams) -> SearchParams:
     return params.model_copy(update={"celebrity": celebrity, "about": about})
 
 
-def pin_fields(query: str, result: SearchResult) -> str:
-    """Return the query with an id for each word in a field whose person was guessed for this result."""
+def pin_fields(context: AppContext, query: str, result: SearchResult) -> str:
+    """Return the query with an id for each word in a field whose person was guessed for this result.
+
+    The same word may also be excluded, or be plain text. Only the parser can tell, so it is asked about each place.
+    """
+    if not result.guesses:
+        return query
+    names = _list_wanted_names(context, query)
 
     def pin(match: re.Match[str]) -> str:
-        field, word = match[1], match[2].strip('"')
-        return field + result.guesses[word] if word in result.guesses else match[0]
+        word = match[0]
+        changed = query[: match.start()] + result.guesses[word] + query[match.end() :]
+        is_guessed = _list_wanted_names(context, changed).count(word) < names.count(word)
+        return result.guesses[word] if is_guessed else word
 
-    return _WORD_IN_FIELD.sub(pin, query)
+    words = "|".join(map(re.escape, sorted(result.guesses, key=len, reverse=True)))
+    return re.sub(rf"(?<!\w)(?:{words})(?!\w)", pin, query, count=MAX_PINNED_WORDS)
+
+
+def _list_wanted_names(context: AppContext, query: str) -> list[str]:
+    names: list[str] = []
+    parse(query, replace(context.query_lookup, interpret_word=names.append))
+    return names
 
 
 def _guess_id(context: AppContext, name: str) -> str:

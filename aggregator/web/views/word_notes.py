@@ -1,0 +1,32 @@
+"""Says whom one word was taken for, in responses that lack the notes of a search."""
+
+import json
+from collections.abc import Iterable
+
+from fastapi import Request, Response
+
+from aggregator.service.context import AppContext
+from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.requests.parameters import MAX_VALUES
+
+NOTES_HEADER = "Search-Notes"
+MAX_HEADER_CHARS = 2_500  # by default, nginx refuses a response whose headers exceed 4 KiB
+
+
+def list_word_notes(context: AppContext, names: Iterable[str]) -> list[str]:
+    """Return a note for each word that was taken for a person with a longer name."""
+    meanings = map(context.interpret_word, dict.fromkeys(names))
+    return [meaning.note for meaning in meanings if meaning]
+
+
+def build_notes_header(notes: list[str]) -> dict[str, str]:
+    """Return the header with as many of the notes as fit, as a JSON list. Without notes there is no header."""
+    while len(json.dumps(notes)) > MAX_HEADER_CHARS:
+        notes = notes[:-1]
+    return {NOTES_HEADER: json.dumps(notes)} if notes else {}
+
+
+def add_notes_header(request: Request, response: Response, context: CurrentContext) -> None:
+    """A dependency for an endpoint that takes filters and returns a list."""
+    names = [name for field in ("celebrity", "about") for name in request.query_params.getlist(field)[:MAX_VALUES]]
+    response.headers.update(build_notes_header(list_word_notes(context, names)))
