@@ -87,7 +87,7 @@ def test_a_prize_is_no_person(add_story, prize):
 
 @pytest.mark.parametrize("words", ["Award-Winning Actress Dies at 90", "Joins Tony Award-Winning Musical"])
 def test_the_subject_before_a_prize_is_kept(add_story, words):
-    story = add_story(f"Helen Drabblewick {words}", "The actor Helen Drabblewick was in many plays.")
+    story = add_story(f"Helen Drabblewick {words}", "Drabblewick was in many plays, the actress once said.")
     assert [(person.name, person.role) for person in story.names] == [("Helen Drabblewick", "about")]
 
 
