@@ -55,10 +55,19 @@ class RecordFinder:
         if repeats := sum(len(part.items) for part in chosen) - len(records):
             report(f"records that are not used, because another part has their URL with as much text: {repeats:,}")
         unused = set(parts).difference(chosen)
-        if left_out := [part for part in parts if part in unused and _has_containers(part.items)]:
+        left_out = [part for part in parts if part in unused and _has_containers(part.items)]
+        left_out += self._find_inner_lists(records)
+        if left_out:
             advice = "if they have stories, import each from a file of its own"
             report(f"parts of the file that are not used: {_describe(left_out)}; {advice}")
         return records
+
+    def _find_inner_lists(self, records: Sequence[Any]) -> Iterator[_DocumentPart]:
+        """Yield the lists of records inside a bare link, which may be a section with a page of its own."""
+        for record in _objects(records):
+            for key, value in record.items():
+                if isinstance(value, list) and self._has_titled_record(value) and not self._has_text_or_date([record]):
+                    yield _DocumentPart(key, value)
 
     def _split(self, value: Any, name: str, depth: int) -> Iterator[_DocumentPart]:
         if isinstance(value, list):

@@ -83,3 +83,8 @@ def test_links_beside_stories_are_left_out_and_named(others):
     records, notes = find(others | {"data": {"items": STORIES}})
     assert records == STORIES
     assert all(repr(name) in notes for name in others)
+
+
+def test_the_stories_of_a_section_that_looks_like_a_story_are_named():
+    _, notes = find({"sections": [SOURCE | {"stories": STORIES}]})
+    assert "not used: 'stories' (2)" in notes
