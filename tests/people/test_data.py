@@ -31,6 +31,7 @@ def test_no_shipped_person_shares_a_name_with_the_invented_test_people(shipped_t
     assert not {name for name in invented_names if shipped_tagger.gazetteer.find(name)}
 
 
+@pytest.mark.slow
 def test_the_shipped_gazetteer_has_over_four_thousand_people_from_all_fields() -> None:
     people = [entry.person for entry in load().entries.values()]
     occupations = {occupation for person in people for occupation in person.occupations}

@@ -63,6 +63,7 @@ def read_lines(index, first, *later, is_past=False, hidden=()):
         (f"{HER} files for divorce", f"{HER} settles divorce with {HIM}", True),
     ],
 )
+@pytest.mark.slow
 def test_a_later_headline_changes_the_same_matter(index, first, later, is_outcome, is_past):
     assert (("Later headline", later) in read_lines(index, first, later, is_past=is_past)) == is_outcome
 
