@@ -7,9 +7,9 @@ joins that person's lighter news of the same day, however many outlets have that
 import re
 from collections.abc import Sequence
 
-from aggregator.clusters.denials import denies
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import is_english_or_unknown
+from aggregator.ranking.developments import is_denial
 from aggregator.ranking.headline import MIN_WORDS, best_title, is_teaser
 from aggregator.ranking.member import Member
 from aggregator.ranking.reversals import negates
@@ -64,8 +64,9 @@ def _speaks_of(other: Member, news: Member) -> bool:
 
 def _takes_back(other: Member, news: Member) -> bool:
     """Return whether another story denies the news, or reports its outcome. A late repeat doesn't undo a denial."""
-    is_disputing = denies(other, news) or any(has_wording(other.title, wording) for wording in _DISPUTES)
-    if (is_disputing and _speaks_of(other, news)) or negates(other.title, news.title):
+    is_disputing = is_denial(other) or any(has_wording(other.title, wording) for wording in _DISPUTES)
+    may_answer = other.at >= news.at or _speaks_of(other, news)  # "denies the reports" names no happening
+    if (is_disputing and may_answer) or negates(other.title, news.title):
         return True
     if other.story is None or news.story is None:
         return False

@@ -8,7 +8,7 @@ from aggregator.drops import NoText
 from aggregator.reading.body.lumps import remove_lump
 from aggregator.reading.markup.blocks import text_blocks
 from aggregator.reading.page import parse_html
-from tests.support.pages import BODY, PARAGRAPHS, TITLE, URL, extract_story, make_article
+from tests.support.pages import BODY, FETCHED, PARAGRAPHS, TITLE, URL, extract_story, make_article
 
 RAIL = "".join(f"<h3><a href='/{n}'>Teo Brandt paints ladder number {n}</a></h3>" for n in range(5))
 
@@ -111,3 +111,8 @@ def test_a_box_that_is_called_sidebar_is_kept_if_it_is_on_the_topic():
     standfirst = "The singer has left the city for good, and her new neighbours are mostly seals, gulls and fishermen."
     content = f"<header><h1>{TITLE}</h1><p>{standfirst}</p></header><div class='layout sidebar'>{BODY}</div>"
     assert read_paragraphs(content, ())[-len(PARAGRAPHS) :] == PARAGRAPHS
+
+
+def test_a_layout_with_a_sidebar_is_kept_although_it_has_no_word_of_the_headline():
+    content = f"<article><h1>Beacon bonanza</h1></article><div class='content with-sidebar'>{BODY}</div>"
+    assert extract_story(f"<html><body>{content}</body></html>", listed=FETCHED).body == "\n\n".join(PARAGRAPHS)

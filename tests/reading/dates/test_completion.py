@@ -101,3 +101,8 @@ def test_a_wrong_zone_does_not_date_a_story_a_year_ago() -> None:
 def test_a_day_in_a_time_element_stays_old_although_the_feed_dates_it_again() -> None:
     page = make_page(make_article(before="<time>Nov 5</time>"), listed=NOW)
     assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == utc(2026, 11, 5)
+
+
+def test_a_time_element_within_a_line_does_not_overrule_the_feed() -> None:
+    page = make_page(make_article(before="<p>Tour starts <time>March 14</time></p>"), listed=NOW)
+    assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == NOW
