@@ -4,7 +4,6 @@ import argparse
 import fcntl
 import json
 import shutil
-import socket
 import sys
 import tempfile
 from dataclasses import replace
@@ -21,6 +20,7 @@ from tests.elasticsearch_server.distribution import (
     get_cache_dir,
 )
 from tests.elasticsearch_server.node import Node, NotStarted, is_healthy, is_running, start
+from tests.support.ports import is_free
 
 USUAL_PORT = 9200
 
@@ -80,15 +80,7 @@ def _choose_port(distribution: Distribution) -> int:
     """Return the usual port if it is free, or else the one that the server had last. 0 stands for any free port."""
     last_node = _read_state(distribution)
     last_port = urlsplit(last_node.url).port if last_node else None
-    return next((port for port in (USUAL_PORT, last_port) if port and _is_free(port)), 0)
-
-
-def _is_free(port: int) -> bool:
-    try:
-        socket.create_server(("127.0.0.1", port)).close()
-    except OSError:
-        return False
-    return True
+    return next((port for port in (USUAL_PORT, last_port) if port and is_free(port)), 0)
 
 
 def _stop(distribution: Distribution) -> str:
