@@ -9,7 +9,7 @@ from typing import NamedTuple
 from lxml import html
 
 from aggregator.reading.dates.expressions import DATE_WITHOUT_YEAR, RELATIVE_DATE, find_date_expressions
-from aggregator.reading.markup.blocks import short_text
+from aggregator.reading.markup.blocks import INLINE, short_text
 from aggregator.reading.surroundings import PageOutline
 from aggregator.text.named_times import MONTH
 
@@ -198,8 +198,10 @@ def _is_lone_time(element: html.HtmlElement) -> bool:
     """Whether an element is a <time> without words beside it. "Tour starts March 14" is no date of publication."""
     if element.tag != "time":
         return False
-    beside = f"{element.getparent().text or ''}{element.tail or ''}"
-    return not any(map(str.isalnum, beside))
+    parent = element.getparent()
+    texts = [parent.text or "", *(child.tail or "" for child in parent)]
+    texts += [child.text_content() for child in parent if child is not element and child.tag in INLINE]
+    return not any(map(str.isalnum, "".join(texts)))
 
 
 def _is_stale(attribute: str, text: str) -> bool:

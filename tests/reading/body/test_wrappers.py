@@ -113,6 +113,7 @@ def test_a_box_that_is_called_sidebar_is_kept_if_it_is_on_the_topic():
     assert read_paragraphs(content, ())[-len(PARAGRAPHS) :] == PARAGRAPHS
 
 
-def test_a_layout_with_a_sidebar_is_kept_although_it_has_no_word_of_the_headline():
-    content = f"<article><h1>Beacon bonanza</h1></article><div class='content with-sidebar'>{BODY}</div>"
+@pytest.mark.parametrize("layout", ["with-sidebar", "right-sidebar"])
+def test_a_layout_with_a_sidebar_is_kept_although_it_has_no_word_of_the_headline(layout):
+    content = f"<article><h1>Beacon bonanza</h1></article><div class='content {layout}'>{BODY}</div>"
     assert extract_story(f"<html><body>{content}</body></html>", listed=FETCHED).body == "\n\n".join(PARAGRAPHS)

@@ -103,6 +103,7 @@ def test_a_day_in_a_time_element_stays_old_although_the_feed_dates_it_again() ->
     assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == utc(2026, 11, 5)
 
 
-def test_a_time_element_within_a_line_does_not_overrule_the_feed() -> None:
-    page = make_page(make_article(before="<p>Tour starts <time>March 14</time></p>"), listed=NOW)
+@pytest.mark.parametrize("words", ["Tour starts", "<b>Tour starts</b>", "<a>Mira</a> tours from"])
+def test_a_time_element_within_a_line_does_not_overrule_the_feed(words: str) -> None:
+    page = make_page(make_article(before=f"<p>{words} <time>March 14</time></p>"), listed=NOW)
     assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == NOW
