@@ -3,6 +3,8 @@
 import re
 from urllib.parse import unquote, urlsplit
 
+from lxml import html
+
 from aggregator.model import NOT_OF_THE_PAGE
 from aggregator.people.spelling.fold import fold
 from aggregator.reading.jsonld import plain_text
@@ -11,6 +13,7 @@ from aggregator.reading.language import stem_words, uncommon_words
 from aggregator.reading.markup.blocks import UNSPACED_LETTER, count_words, text_blocks
 from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Reading
+from aggregator.reading.titles import find_headline
 
 # A link such as "Read on" may follow the ellipsis.
 ELLIPSIS_AT_END = re.compile(r"(?:\. ?\. ?\.|…)\W{0,5}(?:(?:\w++[ »›→>\]]{0,3}){0,3}|(?:Read|Continue)\b.{0,200})$")
@@ -60,14 +63,26 @@ def _stems(text: str, language: str | None) -> set[str]:
 
 def _asks_to_subscribe(reading: Reading) -> bool:
     """Whether the page offers the rest of its story to subscribers. Cleaning may have taken that out of the body."""
-    blocks = text_blocks(reading.body)
+    blocks = text_blocks(_find_post(reading))
     requests = (block for block in blocks if REQUEST.search(block.text) and REST_OF_STORY.search(block.text))
     return any(block.text in reading.story.body or not is_outside_story(block.node.element) for block in requests)
 
 
+def _find_post(reading: Reading) -> html.HtmlElement:
+    """Return the outermost <main> or <article> with the headline, or else the page. Free posts have pop-ups too."""
+    headline = find_headline(reading)
+    boxes = [] if headline is None else list(headline.iterancestors("main", "article"))
+    return boxes[-1] if boxes else reading.body
+
+
 def _is_unrelated_to_url(reading: Reading, text: str) -> bool:
-    """Whether the URL ends in a headline of which the page has no word, as when it shows a notice of maintenance."""
-    story = reading.story
+    """Whether the URL ends in a headline of which the page has no word, as when it shows a notice of maintenance.
+
+    An outlet may change a headline and keep the URL. So a date on the page, or a word of its feed's headline, will do.
+    """
+    story, entry = reading.story, reading.page.headline
+    if story.published_source not in NOT_OF_THE_PAGE:
+        return False
     url = urlsplit(reading.page.url)
     if ID_PARAMETER.search(url.query):  # the path names only a script, such as "view_news_item.php"
         return False
@@ -78,7 +93,9 @@ def _is_unrelated_to_url(reading: Reading, text: str) -> bool:
     if not _has_words_of_headline(segments[-1]):
         return False
     slug_stems = _stems(" ".join(filter(_has_words_of_headline, segments)), story.language)
-    return bool(slug_stems) and slug_stems.isdisjoint(_stems(f"{story.title} {text}", story.language))
+    feed_stems = _stems(entry.title, story.language) if entry else set()
+    page_stems = _stems(f"{story.title} {text}", story.language)
+    return bool(slug_stems) and page_stems.isdisjoint(slug_stems | feed_stems)
 
 
 def _has_words_of_headline(segment: str) -> bool:

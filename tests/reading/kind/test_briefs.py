@@ -18,6 +18,7 @@ from tests.support.pages import FETCHED, PARAGRAPHS, TITLE, URL, make_article, m
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 BRIEF = "Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening."
 FULL = " ".join(PARAGRAPHS[:2])
+OTHER_WORDS_URL = "https://lantern.example/news/tower-of-the-week/"
 NOT_FREE = '<script type="application/ld+json">{"@type": "WebPage", "isAccessibleForFree": false}</script>'
 
 
@@ -111,10 +112,30 @@ def test_a_brief_may_mention_a_subscription(more):
     assert read(f"{BRIEF}</p><p>{more}").body.startswith(BRIEF)
 
 
+def test_a_request_to_subscribe_outside_the_post_makes_it_no_teaser():
+    pop_up = "<div class='subscribe-modal'><p>Subscribe now to keep reading all that we publish.</p></div>"
+    markup = make_article(f"<p>{BRIEF}</p>").replace("</body>", f"{pop_up}</body>")
+    assert ReadPipeline.of(Config.load()).read(make_page(markup)).story.body == BRIEF
+
+
 @pytest.mark.parametrize("slug", ["teo-brandt-paints/", "teo_brandt_paints_4711.html"])
 def test_a_page_without_a_word_of_its_address_is_no_brief(slug):
     with pytest.raises(NoText, match="no word in common with its address"):
         read(url=f"https://lantern.example/news/{slug}", listed=FETCHED)
+
+
+def test_a_brief_with_a_date_of_its_own_may_have_an_address_in_other_words():
+    dated = f"<span class='date'>5 hours ago</span></p><p>{BRIEF}"
+    assert read(dated, url=OTHER_WORDS_URL).body == BRIEF
+
+
+@pytest.mark.parametrize("title", [TITLE, "Mira Solano looks for a new home"])
+def test_a_brief_with_words_of_its_feeds_headline_may_have_an_address_in_other_words(title):
+    assert read(url=OTHER_WORDS_URL, listed=FETCHED, headline=Headline(title)).body == BRIEF
+
+
+def test_a_page_that_fits_neither_its_address_nor_its_feed_gives_way_to_the_headline():
+    assert read(url=OTHER_WORDS_URL, listed=FETCHED, headline=Headline("Teo Brandt paints a tower")).kind == HEADLINE
 
 
 @pytest.mark.parametrize(
