@@ -188,17 +188,17 @@ def _dates_in_text(element: html.HtmlElement, holder: html.HtmlElement, text: st
         if not is_in_sentence and not OTHER_KIND_OF_DATE.search(f"{before} {markup}"):
             label = f"{markup_label} {_preceding_text(element, holder)} {before}"
             yield _DateInText(expression, label, is_marked, has_label or not WORD.search(before + after))
-    is_called_date = "date" in markup or _is_lone_time(holder)
-    may_lack_year = not expressions and is_called_date and len(text) <= MAX_DATE_CHARS
+    is_called_date = "date" in markup and not OTHER_KIND_OF_DATE.search(markup)
+    may_lack_year = not expressions and len(text) <= MAX_DATE_CHARS and (is_called_date or _is_lone_time(holder))
     if may_lack_year and (day := DATE_WITHOUT_YEAR.search(text)):
         yield _DateInText(day[0], text, is_marked, False)
 
 
 def _is_lone_time(element: html.HtmlElement) -> bool:
-    """Whether an element is a <time> without words beside it. "Tour starts March 14" is no date of publication."""
-    if element.tag != "time":
-        return False
+    """Whether an element is a <time> beside the <h1>, with no words around it. Any other may date a concert."""
     parent = element.getparent()
+    if element.tag != "time" or parent.find("h1") is None:
+        return False
     texts = [parent.text or "", *(child.tail or "" for child in parent)]
     texts += [child.text_content() for child in parent if child is not element and child.tag in INLINE]
     return not any(map(str.isalnum, "".join(texts)))

@@ -107,3 +107,20 @@ def test_a_day_in_a_time_element_stays_old_although_the_feed_dates_it_again() ->
 def test_a_time_element_within_a_line_does_not_overrule_the_feed(words: str) -> None:
     page = make_page(make_article(before=f"<p>{words} <time>March 14</time></p>"), listed=NOW)
     assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == NOW
+
+
+@pytest.mark.parametrize(
+    "box",
+    [
+        "<div><time>April 14</time><div>Harbour Hall</div></div>",
+        "<dl><dt>In cinemas</dt><dd><time>April 14</time></dd></dl>",
+        "<div class='tour-date'>April 14th</div>",
+    ],
+)
+def test_the_day_of_something_else_does_not_overrule_the_feed(box: str) -> None:
+    page = make_page(make_article(before=box), listed=NOW)
+    assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == NOW
+
+
+def test_the_length_of_a_story_is_no_date() -> None:
+    assert extract_dates(Reading.open(make_page(make_article(before="<time>5 Min.</time>")))).published is None
