@@ -27,7 +27,10 @@ async def keep_stored_date(stored: Story, new: Story, page: Page, pool: ReaderPo
 
 
 def _may_have_drifted(stored: Story, new: Story) -> bool:
-    """Return whether about the same text has another printed date. Today's horoscope has a new date by right."""
+    """Return whether the same news has another printed date.
+
+    Today's horoscope has a new date by right, and so does a new headline above the old text.
+    """
     if new.published_source not in PRINTED_DATE_SOURCES or stored.published in (None, new.published):
         return False
-    return share_of_known_words(stored.body, new.body) >= SAME_TEXT_SHARE
+    return new.title == stored.title and share_of_known_words(stored.body, new.body) >= SAME_TEXT_SHARE

@@ -15,7 +15,7 @@ from aggregator.reading import Reading
 from aggregator.reading.dates.dates import extract_dates
 from aggregator.reading.extract import extract
 from aggregator.revisions.merge import merge_story
-from tests.support.pages import BODY, FETCHED, PARAGRAPHS, make_article, make_page, utc
+from tests.support.pages import BODY, FETCHED, PARAGRAPHS, TITLE, make_article, make_page, utc
 
 
 def read(page: Page) -> Story:
@@ -24,8 +24,10 @@ def read(page: Page) -> Story:
     return extract_dates(reading)
 
 
-def crawl(archive: Path, date: str, stored: Story | None = None, hours: int = 0, body: str = BODY) -> Story:
-    page = make_page(make_article(body, before=f"<span class='date'>{date}</span>"))
+def crawl(
+    archive: Path, date: str, stored: Story | None = None, hours: int = 0, body: str = BODY, title: str = TITLE
+) -> Story:
+    page = make_page(make_article(body, before=f"<span class='date'>{date}</span>").replace(TITLE, title))
     page = replace(page, fetched=FETCHED + timedelta(hours=hours))
     checker = EditChecker(Mock(get=lambda ids: [stored]), Mock(read=AsyncMock(side_effect=read)), archive)
     item = replace(Item.of(page), story=read(page))
@@ -56,3 +58,9 @@ def test_another_text_of_today_has_todays_date(tmp_path: Path) -> None:
     stored = crawl(tmp_path, "Today at 6:40 AM ET", body=f"<p>{PARAGRAPHS[0]}</p>")
     story = crawl(tmp_path, "Today at 6:40 AM ET", stored, 24, body=f"<p>{PARAGRAPHS[1]}</p>")
     assert story.published == utc(2026, 11, 24, 11, 40)
+
+
+def test_a_new_headline_above_the_old_text_has_its_own_date(tmp_path: Path) -> None:
+    stored = crawl(tmp_path, "30 minutes ago")
+    story = crawl(tmp_path, "10 minutes ago", stored, 20, title="Mira Solano Sells Her Lighthouse")
+    assert story.published == FETCHED + timedelta(hours=20, minutes=-10)
