@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from aggregator.pipeline.recheck import MAX_FAILURES
 from aggregator.revisions.marks import story_marks
 from tests.support import inline_crawl
 from tests.support.changing_outlet import HOME, ChangingOutlet
@@ -75,13 +76,17 @@ def test_a_brief_that_always_has_a_wrong_status_stays_a_story(history, outlet):
     assert [(story.body, story.removed) for story in history.stories()] == [(post.brief, None)]
 
 
-@pytest.mark.parametrize(("hours", "age_days", "alerts"), [(120, 5, 0), (3, 0, 1)])
-def test_an_undated_page_that_is_fetched_again_is_as_old_as_its_link(history, outlet, hours, age_days, alerts):
+@pytest.mark.parametrize(
+    ("failures", "hours", "age_days", "alerts"), [(MAX_FAILURES, 120, 5, 0), (MAX_FAILURES, 3, 0, 1), (1, 60, 0, 1)]
+)
+def test_an_undated_page_that_was_given_up_is_as_old_as_its_link(history, outlet, failures, hours, age_days, alerts):
     outlet.prints_dates = outlet.has_sitemap = False
     post = outlet.publish()
     post.has_time = False
     post.brief, post.status = "Try later.", 500
-    inline_crawl.crawl(history.config, outlet)
+    for _ in range(failures):
+        inline_crawl.crawl(history.config, outlet)
+        history.wait(170)
     outlet.complete(post)
     history.crawl(60 * hours, again=True)
     (story,) = history.stories()

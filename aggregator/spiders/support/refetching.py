@@ -65,8 +65,11 @@ def should_refetch(record: PageRecord, days: float, now: datetime) -> bool:
 
 
 def is_left_from_earlier_day(record: PageRecord, now: datetime) -> bool:
-    """Return whether a page was discovered more than a day ago, and has not given a story yet."""
-    return record.story is None and not _is_recent(record, 1, now)
+    """Return whether a page was discovered more than a day ago, and was given up without a story.
+
+    While a check is pending, the story may only just have appeared, and an ordinary crawl would take it for news.
+    """
+    return record.story is None and record.next_due is None and not _is_recent(record, 1, now)
 
 
 def _is_recent(record: PageRecord, days: float, now: datetime) -> bool:
