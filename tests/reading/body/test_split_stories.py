@@ -4,9 +4,10 @@ from itertools import pairwise
 
 import pytest
 
-from tests.support.pages import BODY, PARAGRAPHS, extract_story, make_article
+from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story, make_article
 
 TEXTS = [f"{paragraph} That was on day {day}." for day in (1, 2, 3) for paragraph in PARAGRAPHS]
+BLOCK = "<div class='block KIND'><div class='content'>{}</div></div>"
 BOXES = (
     "<div class='row'><div class='article__body'><div class='words'>{text}</div></div></div>",
     "<div class='article-body'>{text}</div>",
@@ -30,6 +31,19 @@ def test_a_box_of_another_kind_does_not_continue_the_story(layout: str) -> None:
     text = "".join(f"<p>{text}</p>" for text in TEXTS)
     markup = f"<div class='{layout}article-body'>{text}</div><div class='{layout}house'><p>{other}</p></div>"
     assert other not in extract_story(make_article("", before=markup)).body
+
+
+@pytest.mark.parametrize(
+    ("story_box", "other_box"),
+    [
+        ("<div itemprop='articleBody'>{}</div>", "<div>{}</div>"),
+        (BLOCK.replace("KIND", "block-system"), BLOCK.replace("KIND", "block-views")),
+    ],
+)
+def test_a_box_without_the_storys_classes_does_not_continue_it(story_box: str, other_box: str) -> None:
+    other = "Ruben Saltmarsh was seen in Lisbon on Monday with a new dog, and has promised to teach it how to swim."
+    boxes = story_box.format(BODY) + other_box.format(f"<h3>Also today</h3><p>{other}</p>")
+    assert other not in extract_story(f"<html><body><main><h1>{TITLE}</h1>{boxes}</main></body></html>").body
 
 
 def test_a_paragraph_with_an_ampersand_in_an_address_is_kept() -> None:
