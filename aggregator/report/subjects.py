@@ -67,19 +67,24 @@ def find_word_subjects(
 ) -> list[MeantPerson | Topic]:
     """Return the people whom one word means in a search, if any.
 
-    If the stories don't decide among several, the word may still be a title. Otherwise this raises UnknownPerson.
+    A word that stories print is a title, unless it is an alias or must mean people. Its note then names the people.
+    Raises UnknownPerson if it is no title, and the stories don't decide among several.
     """
     meaning = interpret_word(name, gazetteer, index)
     if meaning is None:
         return []
     may_be_title = not means_people and not resolve_names(name, gazetteer)
-    if meaning.ids:
-        advice = " For a title, use --title, or quotation marks on the page." if may_be_title else ""
-        return [MeantPerson(id, meaning.note + advice) for id in meaning.ids]
     title = title_topic(name)
     if may_be_title and _has_stories(index, title.query):
-        return [replace(title, note=f"{title.note} {meaning.note}")]
-    raise UnknownPerson(meaning.note)
+        advice = _suggest_people([gazetteer.person(meaning.guess).name]) if meaning.guess else meaning.note
+        return [replace(title, note=f"{title.note} {advice}")]
+    if not meaning.ids:
+        raise UnknownPerson(meaning.note)
+    return [MeantPerson(id, meaning.note) for id in meaning.ids]
+
+
+def _suggest_people(names: Sequence[str]) -> str:
+    return f"If you meant a person, try {' or '.join(names)}."
 
 
 def title_topic(title: str) -> Topic:
@@ -121,7 +126,7 @@ def find_printed_title(name: str, gazetteer: Gazetteer, index: Index) -> Topic |
         return None
     nearest = gazetteer.nearest(name, NEAREST)
     similar = [other for other in nearest if fuzz.token_set_ratio(name, other, processor=key) >= MIN_SIMILARITY]
-    return replace(title, note=f"{title.note} If you meant a person, try {' or '.join(similar)}.") if similar else title
+    return replace(title, note=f"{title.note} {_suggest_people(similar)}") if similar else title
 
 
 def query_topic(text: str, query: Node, people: Sequence[str], gazetteer: Gazetteer) -> Topic:
