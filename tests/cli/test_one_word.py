@@ -191,6 +191,12 @@ def test_an_undecided_word_in_a_report_can_still_be_a_title(run):
     assert run("report", "--celebrity", "Quillby").returncode == 1
 
 
+def test_a_word_that_stories_print_stays_a_title_in_a_report(run):
+    report = run("report", "Oddle").stdout
+    assert "If you meant a person, try Wren van Oddle." in " ".join(report.split())
+    assert "taken for Wren van Oddle" in run("report", "--celebrity", "Oddle").stderr
+
+
 @pytest.mark.parametrize("path", ["/search?about=Tarnwick", "/search?q=about:Tarnwick", "/report?celebrity=Tarnwick"])
 def test_the_link_to_a_new_watch_has_the_id(client, path):
     links = get_page(client, path).xpath("//a[starts-with(@href, '/watches/new')]/@href")
@@ -235,6 +241,11 @@ def test_every_link_that_stores_a_search_keeps_to_the_person_shown(client, query
     assert len(feeds) == 5
     for link in (*feeds, "?" + followed[followed.index("q=") :], watch):
         assert [query.format("zelda-tarnwick")] in parse_qs(urlsplit(link).query).values()
+
+
+def test_the_feed_of_a_search_keeps_the_stories_that_only_print_the_word(client):
+    (feed, *_) = get_page(client, "/search?q=celebrity:Oddle").xpath("//@href[starts-with(., '/feeds/search.json?')]")
+    assert "A ferry is late" in [item["title"] for item in client.get(feed).json()["items"]]
 
 
 @pytest.mark.parametrize("search", ["celebrity=Tarnwick", "q=about:Tarnwick"])
