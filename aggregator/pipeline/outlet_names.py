@@ -20,7 +20,9 @@ from aggregator.search.sites import (
 
 log = logging.getLogger("aggregator.pipeline.site_details")  # the name that projects' filters of the log know
 MAX_PARTICLE_LETTERS = 3  # "of" and "the" need no capital in a name
-PROGRAMMERS_WORD = re.compile(r"^(?:todo|fixme|note|usage|example)$|^(?:crawl|fetch|read|scrape)e?s? |spider\b", re.I)
+PROGRAMMERS_WORD = re.compile(
+    r"^(?:todo|fixme|note|usage|example|author|description|source)$|^(?:crawl|fetch|read|scrape)e?s? |spider\b", re.I
+)
 
 
 class OutletNames:

@@ -99,6 +99,7 @@ def test_web_pages_show_the_stored_name_of_a_site_whose_spec_has_none(index: Ind
         (object, "Fetches the links that the press office sends us.", {}),
         (object, "Fetches the links: one in each line.", {}),
         (object, "Usage: scrapy crawl lantern", {}),
+        (object, "Author: Ada Lind", {}),
         (object, "Spider for Lantern: it has no feed.", {}),
         (object, "See https://lantern.example/", {}),
         (object, "The Harbour Lantern: local news.", {"lantern": "The Harbour Lantern"}),
