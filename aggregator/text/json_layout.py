@@ -6,6 +6,7 @@ from typing import Any
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
+MIN_SHARED_FIELDS = 3  # between two lists of stories; a list of anything may have a title and a URL
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
 
@@ -106,11 +107,14 @@ class RecordFinder:
         """Return the main part, the lists that look most like stories, and the parts that have the same fields.
 
         A menu has neither texts nor dates. A single object with other fields than the lists is rather the feed itself.
+        A list of feeds or pictures may have both, but under other names than the stories.
         """
         candidates = [part for part in parts if any(map(self.is_record, _objects(part.items)))]
         best = [part for part in candidates if part.is_list] or candidates
         best = [part for part in best if self._has_text_or_date(part.items)] or best
         best = [part for part in best if self._has_titled_record(part.items)] or best
+        if main in best:
+            best = [part for part in best if part is main or _share_fields(part, main)]
         fields = {frozenset(item) for part in best for item in _objects(part.items) if self.is_record(item)}
         if main and main.is_list:
             fields.add(frozenset(_objects(main.items)[0]))
@@ -158,6 +162,11 @@ class RecordFinder:
 
 def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:
     return [item for item in items if isinstance(item, dict)]
+
+
+def _share_fields(part: _DocumentPart, other: _DocumentPart) -> bool:
+    fields, other_fields = ({key for item in _objects(each.items) for key in item} for each in (part, other))
+    return len(fields & other_fields) >= MIN_SHARED_FIELDS
 
 
 def _has_containers(items: Sequence[Any]) -> bool:

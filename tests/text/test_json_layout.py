@@ -12,7 +12,7 @@ STORIES = [BOAT | {"body": "It sank at noon."}, JURY | {"body": "It met at noon.
 
 
 def outline(fields):
-    return RecordOutline(fields.get("url", ""), len(fields.get("body", "")))
+    return RecordOutline(fields.get("url", ""), len(fields.get("body", "")), "date" in fields)
 
 
 def find(document):
@@ -88,3 +88,14 @@ def test_links_beside_stories_are_left_out_and_named(others):
 def test_the_stories_of_a_section_that_looks_like_a_story_are_named():
     _, notes = find({"sections": [SOURCE | {"stories": STORIES}]})
     assert "not used: 'stories' (2)" in notes
+
+
+def test_a_list_with_other_fields_than_the_stories_is_left_out_and_named():
+    records, notes = find({"items": STORIES, "pictures": [ALBUM | {"date": "2026-11-23"}]})
+    assert records == STORIES
+    assert "not used: 'pictures'" in notes
+
+
+def test_a_section_may_have_further_fields():
+    video = ALBUM | {"body": "It came out at noon.", "length": 90}
+    assert find({"items": STORIES, "videos": [video]})[0] == [*STORIES, video]
