@@ -7,6 +7,7 @@ from lxml import html
 
 from aggregator.model import NOT_OF_THE_PAGE
 from aggregator.people.spelling.fold import fold
+from aggregator.reading.dates.datelines import SIDEBAR_CONFIDENCE
 from aggregator.reading.jsonld import plain_text
 from aggregator.reading.kind.features import MARKERS, non_story_markers
 from aggregator.reading.language import stem_words, uncommon_words
@@ -78,11 +79,11 @@ def _find_post(reading: Reading) -> html.HtmlElement:
 def _is_unrelated_to_url(reading: Reading, text: str) -> bool:
     """Whether the URL ends in a headline of which the page has no word, as when it shows a notice of maintenance.
 
-    An outlet may change a headline and keep the URL. So a date on the page, or a word of its feed's headline, will do.
+    An outlet may change a headline and keep the URL. So a date of its own, or a word of its feed's headline, will do.
     """
     story, entry = reading.story, reading.page.headline
-    if story.published_source not in NOT_OF_THE_PAGE:
-        return False
+    if story.published_source not in NOT_OF_THE_PAGE and story.published_confidence > SIDEBAR_CONFIDENCE:
+        return False  # unlike the date in a masthead, which a notice has too
     url = urlsplit(reading.page.url)
     if ID_PARAMETER.search(url.query):  # the path names only a script, such as "view_news_item.php"
         return False

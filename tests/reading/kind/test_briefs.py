@@ -129,6 +129,12 @@ def test_a_brief_with_a_date_of_its_own_may_have_an_address_in_other_words():
     assert read(dated, url=OTHER_WORDS_URL).body == BRIEF
 
 
+def test_the_date_in_a_masthead_is_not_that_of_a_brief():
+    markup = make_article(f"<p>{BRIEF}</p>").replace("</nav>", "<span class='date'>November 23, 2026</span></nav>")
+    with pytest.raises(NoText, match="no word in common with its address"):
+        ReadPipeline.of(Config.load()).read(make_page(markup, OTHER_WORDS_URL))
+
+
 @pytest.mark.parametrize("title", [TITLE, "Mira Solano looks for a new home"])
 def test_a_brief_with_words_of_its_feeds_headline_may_have_an_address_in_other_words(title):
     assert read(url=OTHER_WORDS_URL, listed=FETCHED, headline=Headline(title)).body == BRIEF
