@@ -243,9 +243,12 @@ def test_every_link_that_stores_a_search_keeps_to_the_person_shown(client, query
         assert [query.format("zelda-tarnwick")] in parse_qs(urlsplit(link).query).values()
 
 
-def test_the_feed_of_a_search_keeps_the_stories_that_only_print_the_word(client):
-    (feed, *_) = get_page(client, "/search?q=celebrity:Oddle").xpath("//@href[starts-with(., '/feeds/search.json?')]")
-    assert "A ferry is late" in [item["title"] for item in client.get(feed).json()["items"]]
+@pytest.mark.parametrize(
+    "query", ["celebrity:Oddle", 'celebrity:"Oddle"', "celebrity: Oddle", "celebrity:(Oddle OR Wren)", "with:Oddle"]
+)
+def test_the_feed_of_a_search_has_both_the_person_and_the_stories_that_only_print_the_word(client, query):
+    (feed, *_) = get_page(client, f"/search?q={query}").xpath("//@href[starts-with(., '/feeds/search.json?')]")
+    assert {item["title"] for item in client.get(feed).json()["items"]} == {"A ferry is late", "News of oddle"}
 
 
 @pytest.mark.parametrize("search", ["celebrity=Tarnwick", "q=about:Tarnwick"])

@@ -1,11 +1,10 @@
 """Replaces what a search has guessed, so that a watch, a feed or a followed search keeps to what the reader saw."""
 
 import re
-from collections.abc import Mapping
 from dataclasses import replace
 
 from aggregator.query.parser import parse
-from aggregator.search.lookup import resolve_names
+from aggregator.search import SearchResult
 from aggregator.service.context import AppContext
 from aggregator.web.requests.parameters import SearchParams
 
@@ -19,29 +18,31 @@ def pin_filters(context: AppContext, params: SearchParams) -> SearchParams:
     return params.model_copy(update={"celebrity": celebrity, "about": about})
 
 
-def pin_aliases(context: AppContext, query: str, guesses: Mapping[str, str]) -> str:
-    """Like `pin_fields`, but only for aliases. Any other word is also searched for as text, which an id would lose."""
-    aliases = {word: id for word, id in guesses.items() if resolve_names(word, context.gazetteer)}
-    return pin_fields(context, query, aliases)
-
-
-def pin_fields(context: AppContext, query: str, guesses: Mapping[str, str]) -> str:
-    """Return the query with an id for each word in a field whose person was guessed. guesses: the ids, by word.
+def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_text: bool = True) -> str:
+    """Return the query with an id for each word in a field whose person was guessed for this result.
 
     The same word may also be excluded, or be plain text. Only the parser can tell, so it is asked about each place.
+
+    keeps_text: a word that is no alias stays beside the id, because it also finds the stories that only print it.
     """
-    if not guesses:
+    if not result.guesses:
         return query
     names = _list_wanted_names(context, query)
 
     def pin(match: re.Match[str]) -> str:
-        word = match[0]
-        changed = query[: match.start()] + guesses[word] + query[match.end() :]
+        typed, word = match[0], match["word"]
+        pinned = typed.replace(word, result.guesses[word])
+        changed = query[: match.start()] + pinned + query[match.end() :]
         is_guessed = _list_wanted_names(context, changed).count(word) < names.count(word)
-        return guesses[word] if is_guessed else word
+        if not is_guessed:
+            return typed
+        if keeps_text and not context.gazetteer.lookup_ids(word):
+            return f"({typed.strip()} OR {pinned.strip()})"  # a group must follow its colon without a space
+        return pinned
 
-    words = "|".join(map(re.escape, sorted(guesses, key=len, reverse=True)))
-    return re.sub(rf"(?<!\w)(?:{words})(?!\w)", pin, query, count=MAX_PINNED_WORDS)
+    words = "|".join(map(re.escape, sorted(result.guesses, key=len, reverse=True)))
+    value = rf'(?:(?<=:) +)?(?P<quote>"?)(?<!\w)(?P<word>{words})(?!\w)(?P=quote)'
+    return re.sub(value, pin, query, count=MAX_PINNED_WORDS)
 
 
 def _list_wanted_names(context: AppContext, query: str) -> list[str]:
