@@ -7,10 +7,12 @@ import pytest
 from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story, make_article
 
 TEXTS = [f"{paragraph} That was on day {day}." for day in (1, 2, 3) for paragraph in PARAGRAPHS]
+ORDERS = ("first", "second", "third")
 BLOCK = "<div class='block KIND'><div class='content'>{}</div></div>"
 BOXES = (
     "<div class='row'><div class='article__body'><div class='words'>{text}</div></div></div>",
     "<div class='article-body'>{text}</div>",
+    "<div class='article-body {order}'>{text}</div>",
     "<section class='part part-{number}'><div class='entry-content'>{text}</div></section>",
 )
 
@@ -20,7 +22,7 @@ BOXES = (
 @pytest.mark.parametrize("cuts", [(1,), (9,), (14,), (9, 12), (13, 14)])
 def test_a_story_continues_after_an_advertisement(box: str, opening: str, cuts: tuple[int, ...]) -> None:
     parts = ["".join(f"<p>{text}</p>" for text in TEXTS[start:end]) for start, end in pairwise((0, *cuts, None))]
-    boxes = [box.format(text=opening + part, number=number) for number, part in enumerate(parts)]
+    boxes = [box.format(text=opening + part, number=n, order=ORDERS[n]) for n, part in enumerate(parts)]
     story = extract_story(make_article("", before=f"<div>{'<div>Advertisement</div>'.join(boxes)}</div>"))
     assert [line for line in story.body.split("\n\n") if line in TEXTS] == TEXTS
 
