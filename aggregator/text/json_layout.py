@@ -6,7 +6,6 @@ from typing import Any
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
-MIN_SHARED_FIELDS = 3  # between two lists of stories; a list of anything may have a title and a URL
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
 
@@ -113,8 +112,8 @@ class RecordFinder:
         best = [part for part in candidates if part.is_list] or candidates
         best = [part for part in best if self._has_text_or_date(part.items)] or best
         best = [part for part in best if self._has_titled_record(part.items)] or best
-        if main in best:
-            best = [part for part in best if part is main or _share_fields(part, main)]
+        if main and any(self.outline(item).text_chars for item in _objects(main.items)):
+            best = [part for part in best if self._has_text_or_date(_keep_shared_fields(part, main))]
         fields = {frozenset(item) for part in best for item in _objects(part.items) if self.is_record(item)}
         if main and main.is_list:
             fields.add(frozenset(_objects(main.items)[0]))
@@ -164,9 +163,10 @@ def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:
     return [item for item in items if isinstance(item, dict)]
 
 
-def _share_fields(part: _DocumentPart, other: _DocumentPart) -> bool:
-    fields, other_fields = ({key for item in _objects(each.items) for key in item} for each in (part, other))
-    return len(fields & other_fields) >= MIN_SHARED_FIELDS
+def _keep_shared_fields(part: _DocumentPart, other: _DocumentPart) -> list[dict[str, Any]]:
+    """Return the objects of a part with only those fields that the other part has too."""
+    fields = {key for item in _objects(other.items) for key in item}
+    return [{key: item[key] for key in item if key in fields} for item in _objects(part.items)]
 
 
 def _has_containers(items: Sequence[Any]) -> bool:

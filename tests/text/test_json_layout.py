@@ -99,3 +99,8 @@ def test_a_list_with_other_fields_than_the_stories_is_left_out_and_named():
 def test_a_section_may_have_further_fields():
     video = ALBUM | {"body": "It came out at noon.", "length": 90}
     assert find({"items": STORIES, "videos": [video]})[0] == [*STORIES, video]
+
+
+def test_a_longer_list_without_texts_does_not_keep_the_stories_out():
+    pictures = [ALBUM | {"url": f"https://quay.example/{number}.jpg", "date": "2026-11-23"} for number in range(3)]
+    assert find({"items": STORIES, "pictures": pictures})[0][:2] == STORIES
