@@ -188,8 +188,8 @@ def _dates_in_text(element: html.HtmlElement, holder: html.HtmlElement, text: st
         if not is_in_sentence and not OTHER_KIND_OF_DATE.search(f"{before} {markup}"):
             label = f"{markup_label} {_preceding_text(element, holder)} {before}"
             yield _DateInText(expression, label, is_marked, has_label or not WORD.search(before + after))
-    is_called_date = "date" in markup and not OTHER_KIND_OF_DATE.search(markup)
-    may_lack_year = not expressions and len(text) <= MAX_DATE_CHARS and (is_called_date or _is_lone_time(holder))
+    is_called_date = "date" in markup or _is_lone_time(holder)
+    may_lack_year = not expressions and is_called_date and len(text) <= MAX_DATE_CHARS
     if may_lack_year and (day := DATE_WITHOUT_YEAR.search(text)):
         yield _DateInText(day[0], text, is_marked, False)
 

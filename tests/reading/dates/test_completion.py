@@ -124,3 +124,8 @@ def test_the_day_of_something_else_does_not_overrule_the_feed(box: str) -> None:
 
 def test_the_length_of_a_story_is_no_date() -> None:
     assert extract_dates(Reading.open(make_page(make_article(before="<time>5 Min.</time>")))).published is None
+
+
+def test_the_tags_of_a_post_do_not_rule_out_its_date() -> None:
+    page = make_page(make_article(before="<div class='tag-world-tour'><span class='date'>Nov 5</span></div>"))
+    assert extract_dates(Reading.open(page)).published == utc(2026, 11, 5)
