@@ -29,8 +29,10 @@ async def keep_stored_date(stored: Story, new: Story, page: Page, pool: ReaderPo
 def _may_have_drifted(stored: Story, new: Story) -> bool:
     """Return whether the same news has another printed date.
 
-    Today's horoscope has a new date by right, and so does a new headline above the old text.
+    Today's horoscope has a new date by right, and so does a new headline and lead above the old text.
     """
     if new.published_source not in PRINTED_DATE_SOURCES or stored.published in (None, new.published):
         return False
-    return new.title == stored.title and share_of_known_words(stored.body, new.body) >= SAME_TEXT_SHARE
+    if new.title != stored.title:
+        return new.body == stored.body
+    return share_of_known_words(stored.body, new.body) >= SAME_TEXT_SHARE

@@ -60,7 +60,14 @@ def test_another_text_of_today_has_todays_date(tmp_path: Path) -> None:
     assert story.published == utc(2026, 11, 24, 11, 40)
 
 
-def test_a_new_headline_above_the_old_text_has_its_own_date(tmp_path: Path) -> None:
+def test_a_date_does_not_move_with_a_reworded_headline(tmp_path: Path) -> None:
+    stored = crawl(tmp_path, "Today at 6:40 AM ET")
+    story = crawl(tmp_path, "Today at 6:40 AM ET", stored, 24, title="Mira Solano Buys a Lighthouse")
+    assert story.published == stored.published
+
+
+def test_a_new_headline_and_lead_above_the_old_text_have_their_own_date(tmp_path: Path) -> None:
     stored = crawl(tmp_path, "30 minutes ago")
-    story = crawl(tmp_path, "10 minutes ago", stored, 20, title="Mira Solano Sells Her Lighthouse")
+    body = f"<p>Mira Solano has sold the lighthouse again after one day, her manager said.</p>{BODY}"
+    story = crawl(tmp_path, "10 minutes ago", stored, 20, body, title="Mira Solano Sells Her Lighthouse")
     assert story.published == FETCHED + timedelta(hours=20, minutes=-10)
