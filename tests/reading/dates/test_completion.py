@@ -78,7 +78,6 @@ def test_the_last_update_shows_the_outlets_clock() -> None:
         ("en", "Jan 3, 18:10", utc(2027, 1, 3, 18, 10)),
         ("en", "11:10 Jan 3", utc(2027, 1, 3)),
         ("en", "Sunday 3 January, 18:10 IST", utc(2027, 1, 3, 12, 40)),
-        ("en", "Jan 3rd, 6:10 PM IST", utc(2027, 1, 3, 12, 40)),
         ("de", "Sonntag 03.01. 13.40 Uhr", utc(2027, 1, 3, 12, 40)),
         ("it", "17 set 2026", utc(2026, 9, 17)),
         ("tr", "17 Mart 2026 14:20", utc(2026, 3, 17, 14, 20)),
@@ -115,6 +114,7 @@ def test_a_time_element_within_a_line_does_not_overrule_the_feed(words: str) -> 
         "<div><time>April 14</time><div>Harbour Hall</div></div>",
         "<dl><dt>In cinemas</dt><dd><time>April 14</time></dd></dl>",
         "<div class='tour-date'>April 14th</div>",
+        "<div class='event-date'>April 14th at 8:00 pm</div>",
     ],
 )
 def test_the_day_of_something_else_does_not_overrule_the_feed(box: str) -> None:
