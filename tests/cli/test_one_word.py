@@ -244,10 +244,11 @@ def test_every_link_that_stores_a_search_keeps_to_the_person_shown(client, query
 
 
 @pytest.mark.parametrize(
-    "query", ["celebrity:Oddle", 'celebrity:"Oddle"', "celebrity: Oddle", "celebrity:(Oddle OR Wren)", "with:Oddle"]
+    "value", ["Oddle", " Oddle", '"Oddle"', "“Oddle”", "«Oddle»", "'Oddle'", "‘Oddle’", "(Oddle OR Wren)"]
 )
-def test_the_feed_of_a_search_has_both_the_person_and_the_stories_that_only_print_the_word(client, query):
-    (feed, *_) = get_page(client, f"/search?q={query}").xpath("//@href[starts-with(., '/feeds/search.json?')]")
+def test_the_feed_of_a_search_has_both_the_person_and_the_stories_that_only_print_the_word(client, value):
+    page = get_page(client, f"/search?q=celebrity:{value}")
+    (feed, *_) = page.xpath("//@href[starts-with(., '/feeds/search.json?')]")
     assert {item["title"] for item in client.get(feed).json()["items"]} == {"A ferry is late", "News of oddle"}
 
 

@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 
+from aggregator.query.normalize import QUOTES
 from aggregator.query.parser import parse
 from aggregator.search import SearchResult
 from aggregator.service.context import AppContext
@@ -27,21 +28,21 @@ def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_t
     """
     if not result.guesses:
         return query
+    query = query.translate(QUOTES)
     names = _list_wanted_names(context, query)
 
     def pin(match: re.Match[str]) -> str:
         typed, word = match[0], match["word"]
-        pinned = typed.replace(word, result.guesses[word])
-        changed = query[: match.start()] + pinned + query[match.end() :]
-        is_guessed = _list_wanted_names(context, changed).count(word) < names.count(word)
-        if not is_guessed:
-            return typed
+        id = result.guesses[word]
+        pinned = typed.replace(word, id)
         if keeps_text and not context.gazetteer.lookup_ids(word):
-            return f"({typed.strip()} OR {pinned.strip()})"  # a group must follow its colon without a space
-        return pinned
+            pinned = f"({typed.strip()} OR {pinned.strip()})"  # a group must follow its colon without a space
+        changed = query[: match.start()] + pinned + query[match.end() :]
+        asks_for_person = _list_wanted_names(context, changed).count(id) > names.count(id)
+        return pinned if asks_for_person else typed
 
     words = "|".join(map(re.escape, sorted(result.guesses, key=len, reverse=True)))
-    value = rf'(?:(?<=:) +)?(?P<quote>"?)(?<!\w)(?P<word>{words})(?!\w)(?P=quote)'
+    value = rf"""(?:(?<=:) +)?(?P<quote>["'‘])?(?<!\w)(?P<word>{words})(?!\w)(?(quote)["'’])"""
     return re.sub(value, pin, query, count=MAX_PINNED_WORDS)
 
 
