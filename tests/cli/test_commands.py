@@ -36,6 +36,13 @@ def test_a_command_does_not_import_other_commands() -> None:
     assert not modules & {"scrapy", "elasticsearch", "trafilatura", "dateparser", "fastapi"}
 
 
+def test_a_spider_does_not_import_the_health_checks() -> None:
+    script = "import sys, aggregator.spiders.base; print(*sys.modules)"
+    modules = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True).stdout.split()
+    assert "aggregator.spiders.discovery.state" in modules
+    assert "aggregator.operations.health" not in modules
+
+
 def test_the_version_is_reported_before_anything_is_imported() -> None:
     assert not list_imported_modules("--version") & {"pydantic", "aggregator.config.settings", "aggregator.people"}
 
