@@ -23,12 +23,18 @@ class Job:
     due: when the job became or will become due.
     is_hot: it crawls a site that covers one of the hottest events.
     postponed_from: when a crawl first became due, if it did not start before the quiet hours began.
+    early_start: the time from which `--due` takes the job, if that is a little before its regular interval ends.
     """
 
     name: str
     due: datetime
     is_hot: bool = False
     postponed_from: datetime | None = None
+    early_start: datetime | None = None
+
+    def may_start(self, now: datetime) -> bool:
+        """Return whether `--due` takes the job. A scheduler polls often enough to wait until it is `due`."""
+        return self.due <= now or (self.early_start is not None and self.early_start <= now)
 
     @property
     def is_essential(self) -> bool:

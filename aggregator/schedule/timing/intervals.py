@@ -53,13 +53,17 @@ class CrawlBudget:
 
     def next_crawl(self, rhythm: Rhythm, last_start: datetime, failures: int = 0, *, is_hot: bool = False) -> datetime:
         """Return when a site is due again. failures: how many of its crawls in a row have failed."""
+        interval = self.regular_interval(rhythm, last_start, is_hot=is_hot)
+        return self.with_backoff(last_start, interval, failures)
+
+    def regular_interval(self, rhythm: Rhythm, last_start: datetime, *, is_hot: bool = False) -> timedelta:
+        """Return the time from one crawl of a site to the next, without regard to failures and quiet hours."""
         crawls_needed = 1.0 / HOT_FACTOR if is_hot else 1.0
         interval = self._time_to_earn(crawls_needed, rhythm, last_start)
         if rhythm.longest_s is not None:
             interval = min(interval, timedelta(seconds=rhythm.longest_s))
         interval = max(interval, self.limits.minimum)
-        interval = min(interval, self.limits.maximum)
-        return self.with_backoff(last_start, interval, failures)
+        return min(interval, self.limits.maximum)
 
     def with_backoff(self, last_start: datetime, interval: timedelta, failures: int) -> datetime:
         """Return the end of an interval, moved out of the quiet hours. Each failure doubles it, up to a day."""

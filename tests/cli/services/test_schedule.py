@@ -1,12 +1,19 @@
 """`aggregator schedule`, `job`, `worker` and `beat`."""
 
-from datetime import UTC, datetime
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from aggregator.cli.crawling.crawl import _due_sites
+from aggregator.config import Config
+from aggregator.fetch.host_pauses import save_pauses
 from aggregator.index import open_index
+from aggregator.pipeline import crawl as crawling
 from aggregator.schedule.timing.history import JobHistory
+from aggregator.schedule.timing.plan import Plan
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import LeaseManager
 from tests.support.cli import CliRunner
@@ -121,3 +128,25 @@ def test_nothing_is_printed_if_no_job_is_due(run: CliRunner) -> None:
     assert result.returncode == 0
     assert result.stdout == ""
     assert result.stderr == ""
+
+
+def record_earlier_run(data_dir: Path, job: str, age: timedelta) -> None:
+    began = datetime.now(UTC) - age
+    with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
+        JobHistory(index).record_start(job, began, "cron", token=0)
+        JobHistory(index).record_end(job, began, 0, "", failed=False, rhythm=None)
+
+
+@pytest.mark.parametrize(("minutes_left", "is_run"), [(2, True), (10, False)])
+def test_the_due_option_runs_a_job_that_is_nearly_due(run, data_dir, minutes_left, is_run):
+    record_earlier_run(data_dir, "newcomers", timedelta(days=1, minutes=-minutes_left))
+    assert ("is not due" not in run("job", "newcomers", "--due").stderr) == is_run
+
+
+@pytest.mark.parametrize(("paused_site", "expected"), [("glimmer", ()), ("dispatch", ("glimmer",))])
+def test_a_site_that_has_asked_for_a_pause_is_not_crawled_early(run, data_dir, monkeypatch, paused_site, expected):
+    monkeypatch.setattr(crawling, "build_crawl_plan", lambda config: Plan(config, {"glimmer": "1h"}))
+    record_earlier_run(data_dir, "crawl glimmer", timedelta(minutes=58))
+    with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
+        save_pauses(index, Mock(requested_pauses_s=lambda: {"news.example:443": 120}), paused_site)
+    assert _due_sites(Config.load(), ["glimmer"], datetime.now(UTC), quiet=True) == expected

@@ -287,3 +287,52 @@ def test_a_cached_plan_is_not_loaded_again_a_second_later(config, monkeypatch):
     first = current_plan()
     monkeypatch.setattr("time.monotonic", lambda: 1.0)
     assert current_plan() is first
+
+
+def list_early_jobs(plan: Plan, index: Index, clock: FakeClock) -> list[str]:
+    """Return the jobs that `--due` takes although they are not due yet."""
+    return [job.name for job in plan.jobs(index, clock()) if job.may_start(clock()) and job.due > clock()]
+
+
+@pytest.mark.parametrize(("name", "every", "runs"), [("alerts", "5m", 24), ("crawl a", "1h", 2), ("crawl a", "", 2)])
+def test_cron_skips_no_turn_however_long_each_takes_to_start(config, index, clock, rng, name, every, runs):
+    is_crawl = name.startswith("crawl")
+    config = config.model_copy(update={"jobs": {} if is_crawl else {name: every}})
+    plan = Plan(config, {"a": every} if is_crawl else {})
+    turns = []
+    for turn in range(24):
+        start = NOON + timedelta(minutes=5 * turn, seconds=rng.uniform(0, 25))
+        clock.advance(seconds=(start - clock()).total_seconds())
+        (job,) = plan.jobs(index, clock())
+        if job.may_start(clock()):
+            record_run(index, name, clock)
+            turns.append(turn)
+    assert turns == list(range(0, 24, 24 // runs))
+
+
+def test_a_scheduler_starts_no_job_early(config, index, clock):
+    plan = Plan(config, {"a": "1h"})
+    record_run(index, "crawl a", clock)
+    clock.advance(minutes=59)
+    assert list_early_jobs(plan, index, clock) == ["crawl a"]
+    assert list_due_jobs(plan, index, clock) == []
+
+
+@pytest.mark.parametrize(
+    ("every", "quiet_hours", "failed"),
+    [("0 * * * *", "", False), ("1h", "13-15", False), ("1h", "12:30-13", False), ("", "", True)],
+    ids=["cron expression", "due in quiet hours", "due at their end", "pause after a failure"],
+)
+def test_only_a_regular_interval_lets_a_crawl_start_early(config, index, clock, every, quiet_hours, failed):
+    plan = Plan(config.model_copy(update={"quiet_hours": quiet_hours}), {"a": every})
+    record_run(index, "crawl a", clock, failed=failed)
+    (job,) = plan.jobs(index, clock())
+    clock.advance(seconds=(job.due - clock()).total_seconds() - 1)
+    assert list_early_jobs(plan, index, clock) == []
+
+
+def test_a_failed_job_is_not_retried_early(config, index, clock):
+    plan = Plan(config.model_copy(update={"jobs": {"health": "1h"}}), {})
+    record_run(index, "health", clock, failed=True)
+    clock.advance(minutes=4, seconds=59)
+    assert list_early_jobs(plan, index, clock) == []
