@@ -71,6 +71,11 @@ def test_a_stop_signals_only_the_main_process(unit: Path) -> None:
     assert "KillMode=mixed" in unit.read_text(encoding="utf-8").splitlines()
 
 
+@pytest.mark.parametrize("unit", SERVICES, ids=lambda unit: str(unit.name))
+def test_a_process_that_is_killed_for_lack_of_memory_does_not_stop_the_service(unit: Path) -> None:
+    assert "OOMPolicy=continue" in unit.read_text(encoding="utf-8").splitlines()
+
+
 def assert_command_accepts(name: str, options: list[str]) -> None:
     """Check that the command exists and has these options."""
     command = typer.main.get_command(app).commands[name]  # type: ignore[attr-defined]
