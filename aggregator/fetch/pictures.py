@@ -17,7 +17,7 @@ import aiohttp
 from aggregator.errors import AggregatorError
 from aggregator.fetch import plain_client
 from aggregator.fetch.guarding.targets import check_url
-from aggregator.fetch.identity import robots_name
+from aggregator.fetch.identity import robots_agent_outside_crawls
 from aggregator.fetch.robots import RobotsRules
 from aggregator.fetch.throttle import HostThrottle
 
@@ -67,7 +67,7 @@ class PictureCache:
     """Returns pictures by URL, from the folder or from the outlet. An empty file marks a failed download.
 
     The arguments are the settings CONTACT, ALLOWED_PRIVATE_HOSTS, DOWNLOAD_DELAY, CRAWL_DELAY_MAX_S, ROBOTSTXT_OBEY,
-    PROXY and ROBOTSTXT_USER_AGENT.
+    PROXY, and ROBOTSTXT_USER_AGENT or else USER_AGENT.
     """
 
     def __init__(
@@ -87,7 +87,7 @@ class PictureCache:
         self._delay_s = delay_s
         self._max_crawl_delay_s = longest_delay_s
         self._obeys_robots = obeys_robots
-        self._robots_name = robots_name(robots_agent)
+        self._robots_agent = robots_agent_outside_crawls(robots_agent)
         self._hosts: dict[str, _PictureHost] = {}
         self._download_count = 0
 
@@ -153,7 +153,7 @@ class PictureCache:
     async def _robots_rules(self, host: _PictureHost, url: str) -> RobotsRules:
         if host.rules is None or time.monotonic() - host.rules_fetched_s > ROBOTS_TTL_S:
             response = await self._client.get_robots(url)
-            host.rules = RobotsRules.from_response(response.status, response.body, self._robots_name)
+            host.rules = RobotsRules.from_response(response.status, response.body, self._robots_agent)
             host.rules_fetched_s = time.monotonic()
             host.throttle.delay_s = max(self._delay_s, min(host.rules.crawl_delay_s, self._max_crawl_delay_s))
         return host.rules

@@ -26,7 +26,7 @@ from aggregator.fetch.failures import (
     Stopped,
     TlsFailed,
 )
-from aggregator.fetch.identity import robots_name
+from aggregator.fetch.identity import choose_robots_group
 from aggregator.fetch.reasons import failure_reason
 
 log = logging.getLogger(__name__)
@@ -47,7 +47,7 @@ AGENT_LINE = re.compile(r"^[ \t]*user[- \t]?agent[ \t]*(?::|[ \t])[ \t]*([^#\r\n
 
 
 class RobotsRules:
-    """The rules of a robots.txt that apply to us. product: our user agent without version.
+    """The rules of a robots.txt that apply to us. product: our user agent, or only its name.
 
     parser: a project's own ROBOTSTXT_PARSER for this file. It then decides which URLs are allowed.
     """
@@ -58,8 +58,8 @@ class RobotsRules:
             body = body[:MAX_BYTES].rpartition(b"\n")[0]  # half of "Disallow: /private" would disallow everything
         charset = "utf-16" if body.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else "utf-8-sig"
         text = LINE_END.sub("\n", body.decode(charset, errors="replace"))
-        self._product = product
-        self.content_signals = parse_content_signals(text, product) if SIGNAL_LINE.search(text) else ()
+        self._product = choose_robots_group(product, map(_agent_name, AGENT_LINE.finditer(text)))
+        self.content_signals = parse_content_signals(text, self._product) if SIGNAL_LINE.search(text) else ()
         text = AGENT_LINE.sub(self._merge_other_agents, text)
         self._rules = Protego.parse(EXTENSION_LINE.sub("", text))
         self._delays = Protego.parse(text) if EXTENSION_LINE.search(text) else self._rules
@@ -84,7 +84,7 @@ class RobotsRules:
 
     def _merge_other_agents(self, line: re.Match[str]) -> str:
         """Give all other crawlers one name. For 10,000 names and 20,000 rules the parser would build every pair."""
-        name = line[1].partition("/")[0].strip()  # some sites write our version, too
+        name = _agent_name(line)
         applies_to_us = name.lower() in ("*", self._product.lower())
         return f"User-agent: {name if applies_to_us else OTHER_AGENTS}"
 
@@ -103,7 +103,7 @@ class Robots:
         self._crawler = crawler
         self._throttles = get_throttles(crawler)
         self._max_delay_s = crawler.settings.getfloat("CRAWL_DELAY_MAX_S")
-        self._product = robots_name(crawler.settings["ROBOTSTXT_USER_AGENT"], crawler.settings["USER_AGENT"])
+        self._agent = crawler.settings["ROBOTSTXT_USER_AGENT"] or crawler.settings["USER_AGENT"]
         self._parser_class = load_object(crawler.settings["ROBOTSTXT_PARSER"])
         self._rules: dict[str, asyncio.Task[RobotsRules | str]] = {}
 
@@ -151,18 +151,23 @@ class Robots:
             raise
         except IgnoreRequest as error:  # a forbidden address, a redirect loop, a broken encoding
             log.info("robots.txt cannot be read, so everything is allowed: %s", error)
-            return RobotsRules(b"", self._product)
+            return RobotsRules(b"", self._agent)
         except Exception as error:  # noqa: BLE001 - any other failure disallows the host
             return _log_unreachable(origin, failure_reason(error))
         if _is_server_error(response.status):
             return _log_unreachable(origin, failure_reason(response.status))
-        rules = RobotsRules.from_response(response.status, response.body, self._product)
+        rules = RobotsRules.from_response(response.status, response.body, self._agent)
         if self._parser_class is not ProtegoRobotParser and response.status == 200:
             rules.parser = self._parser_class.from_crawler(self._crawler, response.body)
         self._crawler.signals.send_catch_log(ROBOTS_READ, origin=origin, content_signals=rules.content_signals)
         if rules.crawl_delay_s:
             self._throttles.get(slot).delay_s = min(rules.crawl_delay_s, self._max_delay_s)
         return rules
+
+
+def _agent_name(line: re.Match[str]) -> str:
+    """Return the name in a match of AGENT_LINE. Some sites write our version after it."""
+    return line[1].partition("/")[0].strip()
 
 
 def _is_server_error(status: int) -> bool:

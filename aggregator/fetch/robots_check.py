@@ -12,7 +12,7 @@ import aiohttp
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.fetch.guarding.targets import check_url
-from aggregator.fetch.identity import robots_name
+from aggregator.fetch.identity import robots_agent_outside_crawls
 from aggregator.fetch.plain_client import PlainClient
 from aggregator.fetch.robots import RobotsRules
 from aggregator.text.suffixes import registered_domain
@@ -37,7 +37,7 @@ class _RobotsChecker:
     def __init__(self, config: Config) -> None:
         self._client = PlainClient(config.contact, config.allowed_private_hosts, config.proxy)
         self._has_proxy = bool(config.proxy)
-        self._robots_name = robots_name(config.robotstxt_user_agent)
+        self._robots_agent = robots_agent_outside_crawls(config.robotstxt_user_agent)
         self._slots = asyncio.Semaphore(CONCURRENT_HOSTS)
         self._results: dict[str, bool] = {}
 
@@ -57,7 +57,7 @@ class _RobotsChecker:
             log.info("could not read robots.txt: %s %s", str(error) or type(error).__name__, urls[0])
             return
         if response.status == 200 or response.status in (404, 410):  # any other status may be temporary
-            rules = RobotsRules.from_response(response.status, response.body, self._robots_name)
+            rules = RobotsRules.from_response(response.status, response.body, self._robots_agent)
             self._results.update((url, rules.allow(url)) for url in urls)
 
     def _is_reachable(self, url: str) -> bool:

@@ -150,11 +150,18 @@ def test_the_download_of_a_file_is_given_up_if_the_tls_handshake_hangs(silent_ad
         FileDownload(f"https://{silent_address}/file", config, RetryPolicy(max_attempts=1))
 
 
-@pytest.mark.parametrize(("agent", "is_allowed"), [("OtherBot", True), ("DeskBot/2.0", False)])
+@pytest.mark.parametrize(
+    ("setting", "agent", "is_allowed"),
+    [
+        ("ROBOTSTXT_USER_AGENT", "OtherBot", True),
+        ("ROBOTSTXT_USER_AGENT", "DeskBot/2.0", False),
+        ("USER_AGENT", "DeskBot 2.0 (ada@example.org)", False),
+    ],
+)
 def test_robots_txt_is_read_under_the_same_name_as_in_a_crawl(
-    site: MockSite, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, agent: str, is_allowed: bool
+    site: MockSite, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, setting: str, agent: str, is_allowed: bool
 ) -> None:
-    monkeypatch.setattr("settings.ROBOTSTXT_USER_AGENT", agent, raising=False)
+    monkeypatch.setattr(f"settings.{setting}", agent, raising=False)
     site.put("/robots.txt", "User-agent: DeskBot\nDisallow: /")
     site.responses["/a.png"] = MockResponse(PNG)
     url = site.url("/a.png")

@@ -3,8 +3,9 @@
 import time
 
 import pytest
+from protego import Protego
 
-from aggregator.fetch.identity import PRODUCT
+from aggregator.fetch.identity import PRODUCT, robots_agent_outside_crawls
 from aggregator.fetch.robots import MAX_BYTES, RobotsRules
 from tests.support.effort import measure_effort
 from tests.support.exchange import Exchange
@@ -168,3 +169,52 @@ def test_the_rules_at_the_start_of_an_oversized_file_are_obeyed() -> None:
 def test_the_last_line_is_ignored_if_the_download_was_cut_off_at_the_limit() -> None:
     text = "\nUser-agent: *\nDisallow: /".rjust(MAX_BYTES, "#")
     assert parse_rules(text).allow("http://news.example/story")
+
+
+NAMED_AGENTS = [
+    "GossipDesk 1.0 (ada@example.org)",
+    "GossipDesk v2",
+    "GossipDesk news reader",
+    "GossipDesk - https://news.example/bot",
+    "GossipDesk; ada@example.org",
+    "GossipDesk-1.0",
+    "gossipdesk_bot/3",
+    "Acme GossipDesk/1.0",
+    "Mozilla/5.0 (compatible; GossipDesk 1.0; +https://news.example/bot)",
+    "Mozilla/5.0 (X11; Linux x86_64) GossipDesk",
+]
+
+
+@pytest.mark.parametrize("agent", NAMED_AGENTS)
+def test_the_rules_for_the_name_in_a_user_agent_are_obeyed_as_in_scrapy(agent: str) -> None:
+    text = "User-agent: *\nAllow: /\n\nUser-agent: GossipDesk\nDisallow: /news\nCrawl-delay: 3\n"
+    rules = RobotsRules(text.encode(), agent)
+    assert not Protego.parse(text).can_fetch("http://news.example/news", agent)
+    assert not rules.allow("http://news.example/news")
+    assert rules.crawl_delay_s == 3.0
+
+
+@pytest.mark.parametrize(
+    ("agent", "other"),
+    [
+        ("GossipDesk 1.0 (like Googlebot)", "Googlebot"),
+        ("GossipDesk/1.0 like FeedFetcher", "FeedFetcher"),
+        ("GossipDesk 1.0 https://slurp.example", "Slurp"),
+        ("GossipDesk 1.0", "Gossip"),
+        ("Mozilla/5.0 (compatible; GossipDesk 1.0)", "Mozilla"),
+    ],
+)
+def test_what_is_allowed_to_another_crawler_is_not_allowed_to_us(agent: str, other: str) -> None:
+    text = f"User-agent: {other}\nAllow: /\n\nUser-agent: *\nDisallow: /\n"
+    assert not RobotsRules(text.encode(), agent).allow("http://news.example/news")
+
+
+def test_the_group_with_more_of_our_name_is_obeyed() -> None:
+    text = "User-agent: Gossip\nAllow: /\n\nUser-agent: Gossip Desk\nDisallow: /\n"
+    assert not RobotsRules(text.encode(), "Gossip Desk 1.0").allow("http://news.example/news")
+
+
+@pytest.mark.parametrize("name", ["GossipDesk", PRODUCT])
+def test_a_request_outside_a_crawl_obeys_the_rules_for_the_projects_name_or_else_ours(name: str) -> None:
+    agent = robots_agent_outside_crawls("GossipDesk 1.0 (ada@example.org)")
+    assert not RobotsRules(f"User-agent: {name}\nDisallow: /\n".encode(), agent).allow("http://news.example/a.jpg")
