@@ -46,7 +46,7 @@ ALLOWED_IMPORTERS = {
     "tantivy": ("aggregator/index/", "aggregator/query/"),
     "luqum": ("aggregator/query/",),
     "warcio": ("aggregator/archive/",),
-    "celery": ("aggregator/schedule/tasks.py", "aggregator/schedule/consumer.py"),
+    "celery": ("aggregator/schedule/tasks.py", "aggregator/schedule/consumer.py", "aggregator/schedule/celery_app.py"),
     "kombu": ("aggregator/schedule/tasks.py",),
     "cronsim": ("aggregator/config/times.py",),
     "feedparser": ("aggregator/spiders/discovery/feeds.py",),

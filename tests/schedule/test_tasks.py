@@ -35,6 +35,7 @@ def test_a_broker_other_than_redis_is_rejected_with_an_example(config: Config, b
 
 def test_without_celery_the_error_says_what_to_install(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "celery", None)
+    monkeypatch.delitem(sys.modules, "aggregator.schedule.celery_app", raising=False)
     with pytest.raises(BadSetting, match=r"pip install 'celebrity-aggregator\[cluster\]'"):
         create_celery_app(with_broker(config, "redis://127.0.0.1"))
 
@@ -87,7 +88,13 @@ def test_the_error_for_an_invalid_broker_setting_hides_the_password(config: Conf
 
 @pytest.mark.parametrize(
     ("offsets_s", "problem"),
-    [({}, "No worker answers"), ({"a": 2.0, "b": 7200.0}, "b is 120 minutes ahead of"), ({"a": -600.0}, "behind")],
+    [
+        ({}, "No worker answers"),
+        ({"a": 2.0, "b": 7200.0}, "b is 120 minutes ahead of"),
+        ({"a": -600.0}, "behind"),
+        ({"a": 45.0}, "a is 45 seconds ahead of this machine's"),
+        ({"a": 20.0, "b": -20.0}, "a is 40 seconds ahead of that of the worker b"),
+    ],
 )
 def test_a_missing_worker_or_a_wrong_clock_is_named(offsets_s, problem):
     assert problem in describe_worker_problem(offsets_s)
@@ -151,3 +158,29 @@ def test_a_worker_runs_its_jobs_with_the_time_limit_of_the_settings(
     with pytest.raises(InterruptedError):
         tasks.run_worker(config.model_copy(update={"crawl_limit_s": 77}))
     assert runner_class.call_args.args == (77,)
+
+
+@pytest.mark.parametrize("variable", ["CELERY_BROKER_URL", "CELERY_BROKER_READ_URL", "CELERY_BROKER_WRITE_URL"])
+def test_celerys_own_variables_do_not_replace_the_broker(config, monkeypatch, variable):
+    monkeypatch.setenv(variable, "redis://other.example/1")
+    app = create_celery_app(with_broker(config, "redis://ours.example/0"))
+    connections = (app.connection_for_read(), app.connection_for_write(), app.connection())
+    assert {connection.hostname for connection in connections} == {"ours.example"}
+
+
+def test_a_worker_says_once_that_redis_refuses_its_channels_and_then_resumes(config, tmp_path):
+    with ExitStack() as stack:
+        redis = start_redis(stack, tmp_path, persistent=False)
+        client = stack.enter_context(Redis.from_url(redis.url))
+        client.execute_command("ACL", "SETUSER", "default", "resetchannels")
+        worker = Project(tmp_path).start("worker", BROKER=redis.url)
+        stack.callback(worker.process.wait, WAIT_LIMIT_S)
+        stack.callback(worker.process.send_signal, signal.SIGTERM)
+        wait_until(lambda: sum(entry["count"] for entry in client.acl_log()) >= 3)
+        client.execute_command("ACL", "SETUSER", "default", "allchannels")
+        broker = Broker(with_broker(config, redis.url))
+        stack.callback(broker.app.close)
+        broker.send(Job("alerts", NOON))
+        wait_until(lambda: "alerts: 0 watches" in worker.read_stderr())
+        assert worker.read_stderr().count("Redis refuses") == 1
+        assert worker.read_stderr().count(" WARNING ") == 2  # the other is Celery's "Connection to broker lost"
