@@ -13,7 +13,7 @@ from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.reading.dates import utc_offset
 from aggregator.revisions.marks import story_marks
 from aggregator.text import jsonlines
-from aggregator.text.spreadsheet import escape_formula
+from aggregator.text.spreadsheet import escape_formula, format_csv_row
 
 # New fields go at the end: programs read CSV columns by position.
 READ_FIELDS = tuple(dict.fromkeys((
@@ -121,10 +121,15 @@ def json_list(stories: Iterable[Story]) -> Iterator[str]:
 def csv_lines(stories: Iterable[Story], separator: str = ",", *, has_custom: bool = False) -> Iterator[str]:
     """Yield a header, then one row for each story. Cells that a spreadsheet would run as formulas are escaped."""
     for row in table_rows(stories, has_custom=has_custom):
-        line = io.StringIO()
-        writer = csv.writer(line, delimiter=separator, lineterminator="\r\n")
-        writer.writerow(map(escape_formula, row))
-        yield line.getvalue()
+        yield _format_row(map(escape_formula, row), separator)
+
+
+def _format_row(cells: Iterable[str], separator: str) -> str:
+    if separator == ",":
+        return format_csv_row(cells)
+    line = io.StringIO()
+    csv.writer(line, delimiter=separator, lineterminator="\r\n").writerow(cells)
+    return line.getvalue()
 
 
 def table_rows(stories: Iterable[Story], *, has_custom: bool = False) -> Iterator[list[str]]:

@@ -1,5 +1,6 @@
 """Writes tables for spreadsheets so that no text is run as a formula."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -11,6 +12,7 @@ MAX_CELL_CHARS = 32_767  # Excel reports a workbook with a longer cell as damage
 FORMULA = ("=", "+", "-", "@", "\t")  # a spreadsheet runs a cell that starts with one of these as a formula
 TRUNCATION_MARK = " […]"
 MAX_LINK_CHARS = 2_000  # Excel reports a workbook with a much longer link as damaged
+_NEEDS_QUOTES = re.compile('[,;\t"\r\n]')
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +89,22 @@ def build_sheets(
 def escape_formula(text: str) -> str:
     """The text for a CSV cell, with an apostrophe in front if a spreadsheet would run it."""
     return f"'{text}" if text.startswith(FORMULA) else text
+
+
+def format_csv_row(cells: Iterable[str], line_end: str = "\r\n") -> str:
+    """Return a line of comma-separated cells, as the module `csv` writes it, but with more cells in quotation marks.
+
+    LibreOffice also ends a cell at a semicolon or a tab. The module can quote such cells only by quoting all of them.
+    """
+    texts = [_quote(cell) if _NEEDS_QUOTES.search(cell) else cell for cell in cells]
+    if texts == [""]:  # readers skip an empty line
+        texts = [_quote("")]
+    return ",".join(texts) + line_end
+
+
+def _quote(cell: str) -> str:
+    escaped = cell.replace('"', '""')
+    return f'"{escaped}"'
 
 
 def _make_cell(sheet: Any, value: Cell) -> Any:

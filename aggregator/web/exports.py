@@ -1,7 +1,5 @@
 """Downloads of search results as a spreadsheet or JSON Lines. They contain excerpts, not full texts."""
 
-import csv
-import io
 from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Annotated, Literal
@@ -12,7 +10,7 @@ from fastapi import APIRouter, Query, Response
 from aggregator.model import EVIDENCE_HEADINGS, to_dict
 from aggregator.service.context import AppContext
 from aggregator.text import jsonlines
-from aggregator.text.spreadsheet import build_workbook, escape_formula
+from aggregator.text.spreadsheet import build_workbook, escape_formula, format_csv_row
 from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.requests.parameters import SearchParams, run_search
 from aggregator.web.views.schemas import StorySummary
@@ -80,8 +78,8 @@ def _local_time(story: StorySummary, context: AppContext) -> date | None:
 
 
 def _to_csv(rows: Iterable[Sequence[str | date]]) -> bytes:
-    output = io.StringIO()
-    writer = csv.writer(output, lineterminator="\r\n")
+    lines = []
     for row in rows:
-        writer.writerow(escape_formula(value if isinstance(value, str) else str(value)[:16]) for value in row)
-    return output.getvalue().encode("utf-8-sig")  # Excel needs the byte order mark
+        texts = [value if isinstance(value, str) else str(value)[:16] for value in row]
+        lines.append(format_csv_row(map(escape_formula, texts)))
+    return "".join(lines).encode("utf-8-sig")  # Excel needs the byte order mark

@@ -7,8 +7,11 @@ from dataclasses import fields as dataclass_fields
 from dataclasses import replace
 from datetime import timedelta
 
+import pytest
+
 from aggregator.model import Attribution, Claim, Edit, Evidence, Notice, Story, UnlinkedName
 from aggregator.pipeline import exports
+from aggregator.spiders.support.exports import StoryCsvExporter
 from tests.support.newsroom import NOON, make_full_story
 
 CREDIT = Attribution(outlet="Harbour Post", kind="insider", start=0, end=5, text="a baker")
@@ -144,3 +147,18 @@ def test_happenings_promotion_and_thread_keep_their_columns() -> None:
 def test_a_story_without_evidence_has_no_label_and_no_status() -> None:
     record = exports.story_to_dict(replace(make_full_story(), main_claim=Claim(None, "none")))
     assert [record[name] for name in ("status", "label", "sentence", "speaker")] == [None] * 4
+
+
+def test_a_cell_with_a_semicolon_is_quoted_in_csv_but_not_in_tsv() -> None:
+    story = replace(make_full_story(), authors=("Ada Quill", "Bo Reed"))
+    assert ',"Ada Quill; Bo Reed",' in "".join(exports.csv_lines([story]))
+    assert "\tAda Quill; Bo Reed\t" in "".join(exports.csv_lines([story], "\t"))
+
+
+@pytest.mark.parametrize(("options", "row"), [({}, b'"a; b",1\r\n'), ({"delimiter": "|"}, b"a; b|1\r\n")])
+def test_scrapys_csv_quotes_a_semicolon_unless_a_project_has_its_own_format(options, row) -> None:
+    file = io.BytesIO()
+    exporter = StoryCsvExporter(file, include_headers_line=False, **options)
+    exporter.export_item({"names": "a; b", "count": 1})
+    exporter.finish_exporting()
+    assert file.getvalue() == row

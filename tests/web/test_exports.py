@@ -7,6 +7,7 @@ import pytest
 from openpyxl import load_workbook
 from starlette.testclient import TestClient
 
+from aggregator.web.exports import _to_csv
 from tests.support.web import END_OF_BODY
 
 PATH = "/search.{}?q=bakery"
@@ -40,3 +41,7 @@ def test_exports_do_not_contain_the_full_text(client: TestClient, form: str) -> 
 def test_the_number_of_exported_stories_is_limited(client: TestClient, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aggregator.web.exports.MAX_EXPORTED_STORIES", 2)
     assert len(client.get("/search.jsonl?q=published:[* TO *]").text.splitlines()) == 2
+
+
+def test_a_cell_with_a_semicolon_is_quoted() -> None:
+    assert _to_csv([["Ada Quill; Bo Reed", "Quay"]]).decode("utf-8-sig") == '"Ada Quill; Bo Reed",Quay\r\n'

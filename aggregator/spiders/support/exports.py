@@ -1,21 +1,49 @@
 """Makes Scrapy's feed exports (`-O`, `-o` and FEEDS) write the same fields as `aggregator export`."""
 
+import csv
 import re
-from typing import Any, Final
+from collections.abc import Iterable
+from operator import attrgetter
+from typing import Any, Final, TextIO
 
 from scrapy.exporters import CsvItemExporter, XmlItemExporter
 
 from aggregator.pipeline.exports import story_to_cells, story_to_dict
 from aggregator.pipeline.fields import ItemFieldsAdapter
 from aggregator.pipeline.item import Item
-from aggregator.text.spreadsheet import escape_formula
+from aggregator.text.spreadsheet import escape_formula, format_csv_row
 
 _INVALID_IN_XML = re.compile(r"[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 StoryItemAdapter = ItemFieldsAdapter  # its earlier name
+_get_quoting_rules = attrgetter("delimiter", "quoting", "quotechar", "doublequote", "escapechar")
+
+
+class _RowWriter:
+    """Stands in for a `csv.writer`, and quotes the same cells as `aggregator export`."""
+
+    def __init__(self, stream: TextIO, line_end: str) -> None:
+        self._stream = stream
+        self._line_end = line_end
+
+    def writerow(self, values: Iterable[object]) -> None:
+        cells = ["" if value is None else str(value) for value in values]
+        self._stream.write(format_csv_row(cells, self._line_end))
+
+    def writerows(self, rows: Iterable[Iterable[object]]) -> None:
+        for row in rows:
+            self.writerow(row)
 
 
 class StoryCsvExporter(CsvItemExporter):
-    """A row for each story, as in a CSV file of `aggregator export`. Other items are exported as usual."""
+    """A row for each story, as in a CSV file of `aggregator export`. Other items have their usual columns."""
+
+    csv_writer: Any
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        dialect = self.csv_writer.dialect
+        if _get_quoting_rules(dialect) == _get_quoting_rules(csv.excel):  # a project may have chosen its own
+            self.csv_writer = _RowWriter(self.stream, dialect.lineterminator)
 
     def export_item(self, item: Any) -> None:
         if isinstance(item, Item) and item.story:
