@@ -13,6 +13,7 @@ import trafilatura
 from hypothesis import given, settings, strategies
 from openpyxl import Workbook
 
+from aggregator.attribution.outlet_names import outlet_name
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.happenings.promotions import detect_promotion
@@ -382,3 +383,23 @@ def test_an_export_drops_fractions_of_seconds_and_its_import_changes_nothing(
     path.write_text("".join(to_lines([story])))
     assert path.read_text().count("2025-11-05T10:00:07Z") == 2
     assert import_file(path) == [story]
+
+
+@pytest.mark.parametrize(
+    ("source", "default", "site", "name"),
+    [
+        ("The Quay Post", "", "the quay post", "The Quay Post"),
+        ({"id": None, "name": "GLX"}, "", "glx", "GLX"),
+        (None, "Quay Post", "quay post", "Quay Post"),
+        ("quay", "", "quay", "quay"),
+    ],
+)
+def test_an_outlet_is_credited_as_the_record_writes_it(source, default, site, name) -> None:
+    story = imports.parse_story({"url": f"{SITE}/ferry", "title": "A new ferry", "source": source}, default, NOON)
+    assert story.site == site
+    assert outlet_name(story) == name
+
+
+def test_the_name_of_an_outlet_survives_an_export() -> None:
+    story = imports.parse_story({"url": f"{SITE}/ferry", "title": "A new ferry", "source": "Quay Post"}, "", NOON)
+    assert outlet_name(imports.parse_story(exports.story_to_dict(story), "", NOON)) == "Quay Post"
