@@ -20,21 +20,26 @@ from aggregator.spiders.discovery.credentials import strip_credentials
 from aggregator.text import tables, workbook
 from aggregator.text.encodings import detect_encoding
 
+FEED_HEADERS = ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom")  # these say that a URL is a feed
 COLUMNS = {  # the accepted headers of each column
-    "feed": ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom", "url", "address", "link", "web"),
+    "feed": (*FEED_HEADERS, "url", "address", "link", "web"),
     "name": ("name", "site", "site name", "outlet", "publication", "source", "paper", "magazine"),
     "title": ("title",),
 }
-FEED_URL = re.compile(r"feed|rss|atom|\.xml\b", re.I)  # distinguishes a feed's URL from a home page's
+FEED_URL = re.compile(r"feed|rss|atom|\.xml\b|\brdf\b", re.I)  # distinguishes a feed's URL from a home page's
 
 
 class _Entry(NamedTuple):
-    """A line of a list. link: a URL in its text, if there is one. is_feed_title: see `Subscription`."""
+    """A line of a list. link: a URL in its text, if there is one. is_feed_title: see `Subscription`.
+
+    is_declared_feed: the header of its column says that the URL is a feed, whatever it looks like.
+    """
 
     line_number: int
     text: str
     link: NamedUrl | None
     is_feed_title: bool = False
+    is_declared_feed: bool = False
 
 
 def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscription, ...]:
@@ -46,12 +51,12 @@ def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscript
     if is_opml(content := path.read_bytes()):
         return read_opml(content, warn)
     feeds: dict[str, Subscription] = {}
-    for line_number, text, link, is_feed_title in _read_entries(path, warn):
+    for line_number, text, link, is_feed_title, is_declared_feed in _read_entries(path, warn):
         if link is None:
             warn(
                 f"line {line_number}: {strip_credentials(text)[:80]!r} is not a URL; use the form https://news.example/feed"
             )
-        elif not FEED_URL.search(link.url):
+        elif not is_declared_feed and not FEED_URL.search(link.url):
             url = strip_credentials(link.url)
             warn(f"line {line_number}: {url} is a page, not a feed; `aggregator sites add {url}` finds its feeds")
         elif key := feed_key(link.url):
@@ -80,7 +85,8 @@ def _table_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry
         link = next(find_urls(text), None)
         if link and title:
             link = NamedUrl(link.url, title)
-        yield _Entry(row.line, text, link, is_feed_title=not row.text("name"))
+        is_declared_feed = bool(tables.map_fields(row.cells, {"feed": FEED_HEADERS}))
+        yield _Entry(row.line, text, link, is_feed_title=not row.text("name"), is_declared_feed=is_declared_feed)
 
 
 def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:

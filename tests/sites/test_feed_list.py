@@ -81,3 +81,19 @@ def test_a_text_file_above_the_size_limit_is_rejected(tmp_path: Path) -> None:
     path.write_text("https://news.example/feed\n" * 90_000)
     with pytest.raises(BadInput, match="limit 2,097,152"):
         read_feed_list(path, print)
+
+
+@pytest.mark.parametrize(
+    ("text", "feeds"),
+    [
+        ("https://quay.example/arts.rdf\nhttps://port.example/cardfile\n", ["https://quay.example/arts.rdf"]),
+        ("Name,Feed URL\nQuay,https://quay.example/latest\n", ["https://quay.example/latest"]),
+        (
+            "URL,Feed URL\nhttps://quay.example/,https://quay.example/latest\nhttps://port.example/,\n",
+            ["https://quay.example/latest"],
+        ),
+    ],
+)
+def test_a_feed_is_known_by_its_suffix_or_by_the_header_of_its_column(tmp_path: Path, text: str, feeds) -> None:
+    (tmp_path / "feeds.csv").write_text(text)
+    assert [entry.feed for entry in read_feed_list(tmp_path / "feeds.csv", lambda message: None)] == feeds
