@@ -32,7 +32,7 @@ READER = ("reader", "open sesame")
 NGINX = Path("/usr/sbin/nginx")
 SYSTEM_PATH = re.compile(r"(?<![\w/])/(?=etc/|opt/|srv/|usr/local/|var/backups/)")
 DEBIAN_FOLDERS = ("etc/cron.daily", "etc/nginx/conf.d", "etc/systemd/system", "srv", "usr/local/bin", "var/backups")
-INSTALLATION = "python3 -m venv /opt/aggregator && /opt/aggregator/bin/pip install ."
+INSTALLATION = re.compile(r"^(?:python3 -m venv |/opt/aggregator/bin/pip ).*", re.MULTILINE)
 IMITATED_COMMANDS = ("apt-get", "useradd", "certbot", "systemctl")
 NGINX_MAIN_CONFIGURATION = """
 daemon off;
@@ -76,7 +76,7 @@ class RecipeServer:
 
     def follow(self, step: str) -> str:
         """Run one shell block, start what it asks systemd for, and return its output."""
-        output = self.run(step.replace(INSTALLATION, ""))
+        output = self.run(INSTALLATION.sub("", step))
         if "systemctl enable --now aggregator\n" in step:
             self._start_service()
         if "systemctl reload nginx\n" in step:
