@@ -84,11 +84,18 @@ def needs_fetch(record: PageRecord | None, since: datetime) -> bool:
     return outcome == "failed"
 
 
+def is_waiting(record: PageRecord) -> bool:
+    """Return whether the page is an old post that an ordinary crawl has found in an archive, and has yet to fetch."""
+    return record.is_history and record.story is None and record.next_due is not None
+
+
 def may_be_news(record: PageRecord, listed: datetime | None, now: datetime, *, is_in_feed: bool) -> bool:
     """Return whether an ordinary crawl fetches a page that a source lists, although its record `is_history`.
 
     listed: the date that the source gives. Only that of a feed counts, because a sitemap has the last change.
     """
+    if is_waiting(record):
+        return is_in_feed
     outcome = find_outcome(record)
     if outcome == "failed" and not record.story:
         return True

@@ -13,6 +13,7 @@ from scrapy.pipelines import ItemPipelineManager
 
 from aggregator.drops import Drop, PipelineDrop
 from aggregator.errors import AggregatorError, BadInput
+from aggregator.pipeline import backfill
 from aggregator.pipeline.blame import blame_pipeline, describe_failure, pipeline_name
 from aggregator.pipeline.fields import pending_edits, warn_once
 from aggregator.pipeline.item import Item
@@ -95,10 +96,14 @@ class ItemProcessor(ItemPipelineManager):
         return await asyncio.to_thread(collect_values, item, partial(warn_of_page, item.page))  # dates parse slowly
 
     def _mark_backfill(self, item: Item) -> Item:
-        """Note on the page that `crawl --since` fetched it, even if the spider's own `parse` has made the item."""
+        """Note on the page that `crawl --since` fetched it, even if the spider's own `parse` has made the item.
+
+        An old post that an ordinary crawl has found in a site's archive is treated alike.
+        """
         assert self.crawler is not None
         if not getattr(self.crawler.spider, "backfill_since", ""):
-            return item
+            is_old_post = backfill.is_waiting(item.record)
+            return replace(item, page=replace(item.page, is_backfill=True)) if is_old_post else item
         report = self._get_run().counts_for(self.crawler.spidercls.name).backfill
         if report is None:
             return item

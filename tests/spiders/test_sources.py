@@ -323,3 +323,43 @@ def test_a_home_page_leads_to_the_list_of_all_posts(runner: CrawlRunner, site: M
     site.requests.clear()
     runner.crawl(spec, [site.address])
     assert [path for path, _ in site.requests if path != "/robots.txt"] == ["/", "/blog"]
+
+
+def crawl_home_page(runner: CrawlRunner, site: MockSite, *stories: int, link: str = "", **settings) -> dict[int, bool]:
+    """Return the numbers of the stories that were fetched, each with whether it counts as an old post."""
+    home = site.add_listing("/", *(f"/story/{number}" for number in stories), extra_html=link)
+    pages = runner.crawl({"listings": (home,)}, [site.address], **settings).pages
+    return {int(page.url.rpartition("/")[2]): page.is_backfill for page in pages}
+
+
+ARCHIVE_LINK = '<a href="/blog">Archive</a>'
+
+
+@pytest.mark.parametrize(
+    ("home", "archive", "expected"),
+    [
+        ((5, 6), (5, 6, 2, 1), {2: True, 1: True}),
+        ((8, 6), (8, 7, 6, 5, 2), {8: False, 7: False, 2: True}),
+        ((6, 9), (6, 9, 8, 7), {9: False, 8: False, 7: False}),  # 6 is pinned
+        ((9, 8), (9, 8, 7), {9: False, 8: False, 7: False}),
+    ],
+)
+def test_posts_below_the_last_known_one_are_old_when_an_archive_is_first_read(runner, site, home, archive, expected):
+    crawl_home_page(runner, site, 6, 5)
+    site.add_listing("/blog", *(f"/story/{number}" for number in archive))
+    assert crawl_home_page(runner, site, *home, link=ARCHIVE_LINK) == expected
+
+
+def test_a_post_that_is_added_to_a_known_archive_is_news_wherever_it_stands(runner, site):
+    site.add_listing("/blog", "/story/6", "/story/5")
+    assert crawl_home_page(runner, site, 6, link=ARCHIVE_LINK) == {6: False, 5: False}
+    site.add_listing("/blog", "/story/6", "/story/5", "/story/7")
+    assert crawl_home_page(runner, site, 6, link=ARCHIVE_LINK) == {7: False}
+
+
+def test_old_posts_wait_for_the_news_and_stay_old_until_a_later_crawl(runner, site):
+    crawl_home_page(runner, site, 6)
+    site.add_listing("/blog", "/story/7", "/story/6", "/story/2", extra_html='<a href="/blog/page/2">Next</a>')
+    site.add_listing("/blog/page/2", "/story/1")
+    assert crawl_home_page(runner, site, 7, 6, link=ARCHIVE_LINK, MAX_STORIES_PER_CRAWL=1) == {7: False}
+    assert crawl_home_page(runner, site, 7, 6, link=ARCHIVE_LINK) == {2: True, 1: True}

@@ -40,18 +40,21 @@ class LinkCounts:
 
     dates: of the stories, but no later than when each was first seen, because some feeds renew their dates.
     new: the stories that were unknown before this crawl, even if another document has listed them since.
+    urls: the canonical URLs of the stories, in the document's order.
     """
 
     stories: int = 0
     unknown: int = 0
     dates: tuple[datetime, ...] = ()
     new: int = 0
+    urls: tuple[str, ...] = ()
 
 
 class LinkRecorder:
     """Collects the stories that one crawl discovers on a site.
 
     found: by canonical URL. rejected: the recent links that the spec doesn't accept.
+    new_urls: the canonical URLs that no earlier crawl has found.
     dry_run: write nothing to the page log.
     """
 
@@ -59,7 +62,7 @@ class LinkRecorder:
         self._dry_run = dry_run
         self.found: dict[str, DiscoveredStory] = {}
         self.rejected: set[str] = set()
-        self._new_urls: set[str] = set()
+        self.new_urls: set[str] = set()
         self._spider = spider
         self._run = run
         self._now = now
@@ -83,9 +86,20 @@ class LinkRecorder:
         records.update((url, self.found[url].record) for url in stories if url in self.found)
         first_seen = {url: record.first_seen for url, record in records.items()}
         dates = (min(link.published or self._now, first_seen[url], self._now) for url, link in stories.items())
-        self._new_urls.update(record.url for record in unknown)
-        new_urls = self._new_urls.intersection(stories)
-        return LinkCounts(len(stories), len(unknown), tuple(dates), len(new_urls))
+        self.new_urls.update(record.url for record in unknown)
+        new_urls = self.new_urls.intersection(stories)
+        return LinkCounts(len(stories), len(unknown), tuple(dates), len(new_urls), tuple(stories))
+
+    async def mark_history(self, urls: Sequence[str]) -> None:
+        """Note that these new links lead to old posts. They are still fetched, but only a recent date makes them news.
+
+        Raises IndexUnavailable.
+        """
+        for url in urls:
+            story = self.found[url]
+            self.found[url] = replace(story, record=replace(story.record, is_history=True))
+        if not self._dry_run:
+            await asyncio.gather(*(self._run.write_record(self.found[url].record) for url in urls))
 
     def is_recent(self, link: Link) -> bool:
         """Whether a link is undated, or within the site's `max_age_days`."""

@@ -79,4 +79,5 @@ def _sort_by_urgency(records: Iterable[PageRecord], found: Mapping[str, Discover
             return True, date or record.first_seen, 0
         return False, record.first_seen, from_middle.get(record.url, 0)
 
-    return sorted(records, key=urgency, reverse=True)
+    newest_first = sorted(records, key=urgency, reverse=True)
+    return sorted(newest_first, key=lambda record: record.is_history)  # old posts must not keep news waiting
