@@ -190,7 +190,8 @@ def _dates_in_text(element: html.HtmlElement, holder: html.HtmlElement, text: st
             yield _DateInText(expression, label, is_marked, has_label or not WORD.search(before + after))
     is_called_date = "date" in markup or _is_lone_time(holder)
     may_lack_year = not expressions and is_called_date and len(text) <= MAX_DATE_CHARS
-    if may_lack_year and (day := DATE_WITHOUT_YEAR.search(text)):
+    day = DATE_WITHOUT_YEAR.search(text) if may_lack_year else None
+    if day and not OTHER_KIND_OF_DATE.search(f"{text[: day.start()]} {holder.get('class')}"):
         yield _DateInText(day[0], text, is_marked, False)
 
 

@@ -13,7 +13,7 @@ from aggregator.reading.dates import datelines, utc_offset
 from aggregator.reading.dates.completion import find_feed_time
 from aggregator.reading.dates.datelines import MARKED_CONFIDENCE, PENALTY, PRINTED_CONFIDENCE, DateLine
 from aggregator.reading.dates.day_order import MAX_CLOCK_SKEW, parse_page_date
-from aggregator.reading.dates.expressions import RELATIVE_DATE
+from aggregator.reading.dates.expressions import DATE_WITHOUT_YEAR, RELATIVE_DATE
 from aggregator.reading.page import Note, Reading, cached_per_page
 from aggregator.reading.structured import FieldCandidate
 from aggregator.reading.surroundings import page_outline
@@ -26,6 +26,7 @@ URL_CONFIDENCE = 0.7  # only metadata has more
 FEED_CONFIDENCE = 0.54  # less than a printed date, because some feeds give old stories new dates
 IMAGE_URL_CONFIDENCE = 0.41
 MAX_PRINTED_DATES = 8
+MAX_FEED_DISTANCE = timedelta(days=7)  # of a day without a year; further from the feed's time, it dates something else
 AGE_PENALTY = 0.01  # each time that the age in a date such as "3 hours ago" doubles
 HAS_DAY = re.compile(r"(?<!\d)(?:19|20)\d\d|\d[./-]\d\d?[./-]\d|^\s*1\d{9}")  # unlike a bare time
 
@@ -126,12 +127,27 @@ def _parse(lines: Iterable[DateLine], reading: Reading) -> Iterator[DateCandidat
     fetched = to_utc(reading.page.fetched)
     for line in lines:
         date, is_order_certain = parse_page_date(line.expression, reading)
-        if date is None or not date.has_day or not START_OF_THE_WEB < date.when < fetched + MAX_CLOCK_SKEW:
+        if date is None or not date.has_day or not _is_possible(date.when, reading):
+            continue
+        if _is_day_of_something_else(line, date, reading):
             continue
         rated = line if is_order_certain else replace(line, confidence=line.confidence - PENALTY)
         is_doubtful = rated.confidence <= PRINTED_CONFIDENCE - PENALTY and line.source != "url" and not line.is_updated
         if not (is_doubtful and date.when.date() == fetched.date()):
             yield DateCandidate(date, rated)
+
+
+def _is_possible(when: datetime, reading: Reading) -> bool:
+    return START_OF_THE_WEB < when < to_utc(reading.page.fetched) + MAX_CLOCK_SKEW
+
+
+def _is_day_of_something_else(line: DateLine, date: ParsedDate, reading: Reading) -> bool:
+    """Whether a day without a year is far from the feed's time. A coming show would be read as one of last year."""
+    listed = find_feed_time(reading)
+    if listed is None or not _is_possible(listed, reading) or not DATE_WITHOUT_YEAR.fullmatch(line.expression):
+        return False
+    is_later_update = line.is_updated and date.when > listed
+    return abs(date.when - listed) > MAX_FEED_DISTANCE and not is_later_update
 
 
 def _find_correction(best: DateCandidate, reading: Reading) -> tuple[DateCandidate, str] | None:

@@ -42,3 +42,14 @@ def test_sources_that_agree_on_the_update_do_not_change_the_publication_date() -
 def test_the_month_in_the_url_decides_the_order_of_day_and_month() -> None:
     url = "https://www.glitterpost.example/2026/03/mira-sails"
     assert extract_story(make_article(before="<p class='date'>01/03/2026</p>"), url).published == utc(2026, 3, 1)
+
+
+def test_a_day_without_a_year_loses_to_a_feed_that_is_weeks_away() -> None:
+    listed = utc(2026, 11, 20, 15)
+    for line in ("<time>February 2</time>", "<p class='date'>Oct 3, 8:00 PM</p>"):
+        assert extract_story(make_article(before=line), URL, listed=listed).published == listed
+    assert extract_story(make_article(before="<time>November 17</time>"), URL, listed=listed).published.day == 17
+
+
+def test_the_day_of_an_event_is_no_date_of_publication() -> None:
+    assert extract_story(make_article(before="<span class='event-date'>Tue 2 February</span>"), URL).published is None

@@ -56,8 +56,8 @@ def test_a_feed_that_agrees_completes_the_date_however_late_the_fetch_is(text: s
 @pytest.mark.parametrize(
     ("text", "published"),
     [
-        ("Nov 5", utc(2026, 11, 5)),
-        ("Jan 9", utc(2026, 1, 9)),
+        ("Dec 29", utc(2026, 12, 29)),
+        ("Nov 5, 2026", utc(2026, 11, 5)),
         ("Monday 9:20 AM ET", utc(2026, 12, 28, 14, 20)),
         ("Sunday 11:20 PM ET", utc(2026, 12, 28, 4, 20)),
         ("Yesterday at 7:20 AM ET", utc(2027, 1, 2, 12, 20)),
@@ -97,9 +97,11 @@ def test_a_wrong_zone_does_not_date_a_story_a_year_ago() -> None:
     assert read_date("Jan 3, 12:30 PM ET").date() == NOW.date()
 
 
-def test_a_day_in_a_time_element_stays_old_although_the_feed_dates_it_again() -> None:
-    page = make_page(make_article(before="<time>Nov 5</time>"), listed=NOW)
-    assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == utc(2026, 11, 5)
+@pytest.mark.parametrize("listed", [None, utc(1, 1, 1), utc(9999, 12, 31)])
+@pytest.mark.parametrize(("text", "published"), [("Nov 5", utc(2026, 11, 5)), ("Jan 9", utc(2026, 1, 9))])
+def test_a_day_of_long_ago_counts_if_no_feed_has_a_possible_date(text, published, listed) -> None:
+    page = make_page(make_article(before=f"<time>{text}</time>"), listed=listed)
+    assert extract_dates(Reading.open(replace(page, fetched=NOW))).published == published
 
 
 @pytest.mark.parametrize("words", ["Tour starts", "<b>Tour starts</b>", "<a>Mira</a> tours from"])
