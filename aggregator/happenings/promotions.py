@@ -41,7 +41,8 @@ def detect_promotion(story: Story) -> Promotion | None:
     if story.kind == "horoscope":
         return "horoscope"
     first_paragraph = story.body[:MAX_OPENING_CHARS].partition("\n\n")[0]
-    if is_sponsored_label(first_paragraph) or is_sponsored_label(title.partition(":")[0]):
+    has_label = is_sponsored_label(first_paragraph) or is_sponsored_label(title.partition(":")[0])
+    if has_label or discloses_sponsor(first_paragraph):
         return "sponsored"
     earns_commission = story.promotion == "shopping" or discloses_commission(first_paragraph)
     # Some outlets have such notes and links on every page, and a death must not be hidden as shopping.
@@ -65,6 +66,12 @@ def discloses_commission(paragraph: str) -> bool:
     if _pattern("shopping opening").search(opening):
         return True
     return any(_pattern("purchases").search(part) and _pattern("earnings").search(part) for part in opening.split(". "))
+
+
+def discloses_sponsor(paragraph: str) -> bool:
+    """Whether a paragraph begins with a sentence such as "This post is sponsored by Dozewell"."""
+    opening = paragraph[:MAX_OPENING_CHARS].lower().replace("’", "'").lstrip("*([ ")
+    return _pattern("sponsored opening").match(opening) is not None
 
 
 def is_sponsored_label(text: str) -> bool:

@@ -41,3 +41,18 @@ def test_a_label_may_be_a_sentence(text: str) -> None:
 
 def test_a_french_section_of_deals_is_shopping() -> None:
     assert detect_promotion(make_story("a", "Une lampe pour le bateau", "", section="Bons plans")) == "shopping"
+
+
+@pytest.mark.parametrize(
+    ("opening", "promotion"),
+    [
+        ("This post is sponsored by Dozewell.", "sponsored"),
+        ("*This article was paid for by Dozewell. All opinions are my own, and I sleep on one of them.", "sponsored"),
+        ("This is a sponsored post.", "sponsored"),
+        ("This festival is sponsored by a maker of mattresses.", None),
+        ("This post is not sponsored by anybody.", None),
+        ("“This post is sponsored by my mother,” she joked.", None),
+    ],
+)
+def test_a_whole_sentence_may_name_the_sponsor(opening: str, promotion: str | None) -> None:
+    assert detect_promotion(make_story("a", "A lamp for the boat", f"{opening}\n\nShe sleeps well.")) == promotion

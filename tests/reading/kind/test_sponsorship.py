@@ -15,8 +15,12 @@ CARD = "<div><b>SPONSORED</b><p>Our water comes from a rock.</p><a href='https:/
         make_article(f"<p>She <a href='/x'>did it</a>.</p><p>Sponsored</p>{BODY}"),
         make_article("", before=LEAD + CARD + BODY),
         make_article(f"<div class='kg-card kg-cta-card'>{CARD}</div>{BODY}"),
+        make_article(CARD + BODY),
+        make_article("", before=f"{LEAD}<div class='byline'><p>Sponsored by Rock</p><p>Try our water</p></div>{BODY}"),
+        make_article(f"{LEAD}<div>Sponsored by Rock<a href='https://shop.example/'><img src='/a.png'></a></div>{BODY}"),
+        make_article(f"{LEAD}<aside><p>Sponsored content</p><ins class='slot'></ins></aside>{BODY}"),
     ],
-    ids=["card", "bare label", "no container", "call to action"],
+    ids=["card", "bare label", "no container", "call to action", "opening card", "text", "link", "slot"],
 )
 def test_an_advertisement_does_not_make_the_story_sponsored(markup: str) -> None:
     assert extract_story(markup).promotion is None
@@ -28,8 +32,14 @@ def test_an_advertisement_does_not_make_the_story_sponsored(markup: str) -> None
         make_article(f"<p>Sponsored</p>{BODY}"),
         make_article(before=f"<div>{LEAD}<span>Sponsored</span><p>By Ida Falk</p></div>"),
         make_article("", before=f"{LEAD}<p>Sponsored</p>{BODY}"),
+        make_article("", before=f"{LEAD}<div class='byline'><p>Sponsored by Dozewell</p></div>{BODY}"),
+        make_article("", before=f"{LEAD}<aside>Paid content</aside><p>By Ida Falk.</p>{BODY}"),
+        make_article(f"{LEAD}<div><b>Paid content</b><p>By Ida Falk</p><p>20 November 2026</p></div>{BODY}"),
+        make_article(f"<p class='standfirst'>She sleeps well.</p><div>Sponsored</div>{BODY}"),
+        make_article(f"<p>Sponsored</p>{BODY}<p>It is <a href='https://shop.example/'>on sale</a>.</p>", after=LEAD),
+        make_article(before=f"{LEAD}<p class='disclosure'>This post is sponsored by Dozewell.</p>"),
     ],
-    ids=["first line", "in the header", "below the standfirst"],
+    ids=["first line", "header", "line", "box", "aside", "with a byline", "standfirst", "link in text", "sentence"],
 )
 def test_a_label_above_the_text_does(markup: str) -> None:
     assert extract_story(markup).promotion == "sponsored"
