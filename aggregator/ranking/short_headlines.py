@@ -15,33 +15,88 @@ from aggregator.ranking.member import Member
 from aggregator.ranking.reversals import negates
 from aggregator.ranking.undoing import refutes_grave_news, undoes
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.ranking.wording import Wording, has_wording
+from aggregator.ranking.wording import Wording, has_wording, stems
 
+MIN_SHARED_WORDS = 2  # of a later headline with the text of the news; it may have one by chance
 _HEARSAY = re.compile(r"\b(?:reportedly|allegedly)\b", re.IGNORECASE)
 _DISPUTES: Sequence[Wording] = ("denial", "doubted death")
 
 
 def find_short_major_news(lead: Member, stories: Sequence[Member], language: str | None) -> Member | None:
-    """Return the short headline that must replace an event's lead, or None. language: the reader's.
+    """Return the headline that must replace an event's lead, or None. language: the reader's.
 
-    If a longer headline reports the same news, the usual rules have already weighed it.
+    That is a short headline with major news, unless a later story has overtaken it.
     """
     if not is_english_or_unknown(lead.language) and language != "en":  # `Member` knows major news only in English
         return None
+    reports = _find_hidden_reports(lead, stories)
+    if not reports:
+        return None
+    news = _choose_report(reports)
+    if _answers(lead, news) or _is_taken_back(news, stories):
+        return None
+    if "death" in news.happenings:  # nothing that follows a death is the greater news
+        return news
+    later = _find_later_stories(reports, stories)
+    if lead in later and _follows_up(lead, news):
+        return None
+    return next((story for story in later if _reports_clearing(story)), news)
+
+
+def _find_hidden_reports(lead: Member, stories: Sequence[Member]) -> list[Member]:
+    """Return the short headlines whose major news no other has, such as "Quill arrested" beside "Quill gets a medal".
+
+    If a longer headline reports the same news, the usual rules have already weighed it.
+    """
     major = [story for story in stories if _states_major_news(story)]
     weighed = [story for story in major if story is lead or not _is_short(story)]
     known_kinds = {kind for story in weighed for kind in story.happenings}
     new_kinds = ({"death"} if lead.is_major_news else MAJOR_HAPPENINGS) - known_kinds
-    candidates = [story for story in major if not new_kinds.isdisjoint(story.happenings)]
-    if not candidates:
-        return None
-    candidates = [story for story in candidates if "death" in story.happenings] or candidates
-    candidates = [story for story in candidates if not story.is_copy] or candidates
-    best = candidates[best_title([story.title for story in candidates])]
-    if lead.at >= best.at and _speaks_of(lead, best):  # it hides nothing, and may deny the news in any words
-        return None
-    others = (story for story in stories if story is not best and not story.is_withdrawn)
-    return None if any(_takes_back(other, best) for other in others) else best
+    return [story for story in major if not new_kinds.isdisjoint(story.happenings)]
+
+
+def _choose_report(reports: Sequence[Member]) -> Member:
+    """Prefer "Quill dies" to "Quill arrested", and an original to its copy."""
+    reports = [story for story in reports if "death" in story.happenings] or reports
+    reports = [story for story in reports if not story.is_copy] or reports
+    return reports[best_title([story.title for story in reports])]
+
+
+def _answers(lead: Member, news: Member) -> bool:
+    """Return whether a later lead names the news, as "Quill laughs off reports that she has died" does."""
+    return lead.at >= news.at and _speaks_of(lead, news)
+
+
+def _is_taken_back(news: Member, stories: Sequence[Member]) -> bool:
+    """Return whether the event has a headline such as "Police deny that Quill was arrested"."""
+    return any(_takes_back(other, news) for other in stories if other is not news and not other.is_withdrawn)
+
+
+def _find_later_stories(reports: Sequence[Member], stories: Sequence[Member]) -> list[Member]:
+    """Return the other news since the first report, newest first. A late "Quill arrested" only repeats that one."""
+    first_at = min(report.at for report in reports)
+    others = (story for story in stories if story not in reports and not story.is_withdrawn and not story.is_promotion)
+    later = (story for story in others if story.at >= first_at)
+    return sorted(later, key=lambda story: story.at, reverse=True)
+
+
+def _follows_up(later: Member, news: Member) -> bool:
+    """Return whether a story tells what came of the news, as "Quill sent home after pier row" may in any words.
+
+    A short headline has no details, so they are taken from its text. A medal on the day of the arrest is other news.
+    """
+    if _reports_clearing(later):
+        return True
+    names = stems(" ".join(person.name for person in (*news.people, *later.people)))
+    details = stems(news.opening) - stems(news.title) - names
+    shared_with_headline = len(details & stems(later.title))
+    is_retold = _has_word_for(later.opening, news)
+    return shared_with_headline >= MIN_SHARED_WORDS or (is_retold and (shared_with_headline > 0 or not details))
+
+
+def _reports_clearing(story: Member) -> bool:
+    """Return whether a headline says that somebody is in the clear, as "Quill cleared by police" does."""
+    return has_wording(story.title, "clearing")
 
 
 def _states_major_news(story: Member) -> bool:
@@ -58,8 +113,12 @@ def _is_short(story: Member) -> bool:
 
 def _speaks_of(other: Member, news: Member) -> bool:
     """Return whether another headline has a word for the same happening, whatever it says about it."""
+    return _has_word_for(other.title, news)
+
+
+def _has_word_for(text: str, news: Member) -> bool:
     kinds = MAJOR_HAPPENINGS.intersection(news.happenings)
-    return any(section_pattern("headlines.txt", kind).search(other.title.lower()) for kind in kinds)
+    return any(section_pattern("headlines.txt", kind).search(text.lower()) for kind in kinds)
 
 
 def _takes_back(other: Member, news: Member) -> bool:

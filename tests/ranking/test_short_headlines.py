@@ -1,5 +1,7 @@
 """Major news leads its event, however short its headline."""
 
+from dataclasses import replace
+
 import pytest
 
 from aggregator.happenings.labels import label_happenings
@@ -73,3 +75,36 @@ def test_a_denial_of_something_else_hides_no_death():
     title = "Zora Quill denies that she is selling her house in Whitby"
     denial = report(title, 0, "en", evidence=Evidence("denial", title))
     assert choose_headline([denial, report(DEATH, 1)], "en").title == DEATH
+
+
+FACTS = "Zora Quill was arrested at Fenwick Pier on Saturday over an unpaid taxi, police said."
+
+
+def report_text(title, hour, body, language="en"):
+    return replace(report(title, hour, language), body=body)
+
+
+@pytest.mark.parametrize(
+    ("title", "body"),
+    [
+        ("Zora Quill cleared by police after a night in a cell", ""),
+        ("Zora Quill will face no further action, her lawyer says", ""),
+        ("Zora Quill sent home after the row at Fenwick Pier", ""),
+        ("Zora Quill back at home as police admit their mistake", FACTS),
+    ],
+)
+@pytest.mark.parametrize("hours", [[1], [1, 3]], ids=["once", "with a late repeat"])
+def test_an_arrest_does_not_hide_what_came_of_it(title, body, hours):
+    arrests = [report_text("Zora Quill arrested", hour, FACTS, None) for hour in hours]
+    assert choose_headline([*arrests, report_text(title, 2, body)], "en").title == title
+
+
+def test_a_clearing_leads_before_lighter_news():
+    medals = [report(MEDAL, hour, "en") for hour in range(4)]
+    cleared = report("Zora Quill cleared by police", 6)
+    assert choose_headline([*medals, report(ARREST, 5), cleared], "en") == cleared
+
+
+def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
+    arrest = report_text("Zora Quill arrested", 1, FACTS, None)
+    assert choose_headline([arrest, report_text(MEDAL, 2, f"She got the medal. {FACTS}")], "en") == arrest
