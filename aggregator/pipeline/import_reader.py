@@ -133,7 +133,8 @@ class ImportReader:
     def _outline(self, fields: Mapping[str, Any]) -> RecordOutline:
         values = map_fields(fields)
         url = values["url"] or fields.get(self._url_column) or ""
-        return RecordOutline(normalise_url(str(url)), len(str(values["body"] or "")), bool(values["published"]))
+        text_chars = len(str(values["body"] or ""))
+        return RecordOutline(normalise_url(str(url)), text_chars, bool(values["published"]), str(values["title"]))
 
 
 def _unwrap_single(value: Any) -> Any:

@@ -1,11 +1,15 @@
 """Finds the records in a JSON document, which may have several lists of them among other data."""
 
+import re
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
+MAX_TEASER_SHARE = 0.5  # of the text of its story
+SIDE_LIST_NAME = re.compile(r"(?:revision|version|history|autosave|draft|comment|repl(?:y|ie))s?$", re.IGNORECASE)
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
 
@@ -17,6 +21,7 @@ class RecordOutline:
     url: str = ""
     text_chars: int = 0
     has_date: bool = False
+    title: str = ""
 
 
 Outline = Callable[[Mapping[str, Any]], RecordOutline]
@@ -29,6 +34,11 @@ class _DocumentPart:
     name: str
     items: Sequence[Any]
     is_list: bool = True
+
+    @property
+    def is_side_list(self) -> bool:
+        """Whether its name says that it has the revisions of posts or their comments, which repeat their URLs."""
+        return SIDE_LIST_NAME.search(self.name) is not None
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +63,7 @@ class RecordFinder:
             report(f"the records are taken from {_describe(chosen)}")
             records = self._merge(chosen, main)
         if repeats := sum(len(part.items) for part in chosen) - len(records):
-            report(f"records that are not used, because another part has their URL with as much text: {repeats:,}")
+            report(f"records that are not used, because another part has the story at their URL: {repeats:,}")
         unused = set(parts).difference(chosen)
         left_out = [part for part in parts if part in unused and _has_containers(part.items)]
         left_out += self._find_inner_lists(records)
@@ -98,7 +108,9 @@ class RecordFinder:
 
     def _find_longest_list(self, value: Any, depth: int) -> list[Any]:
         if isinstance(value, dict) and not self.is_record(value) and depth < MAX_DEPTH:
-            return max((self._find_longest_list(child, depth + 1) for child in value.values()), key=len, default=[])
+            lists = {key: self._find_longest_list(child, depth + 1) for key, child in value.items()}
+            post_lists = [items for key, items in lists.items() if items and not SIDE_LIST_NAME.search(key)]
+            return max(post_lists or lists.values(), key=len, default=[])
         items = value if isinstance(value, list) else [value]
         return items if any(map(self.is_record, _objects(items[:1]))) else []
 
@@ -120,14 +132,16 @@ class RecordFinder:
         return [part for part in candidates if part is main or fields & set(map(frozenset, _objects(part.items)))]
 
     def _merge(self, parts: list[_DocumentPart], main: _DocumentPart | None) -> list[Any]:
-        """Return the items of the parts. Each URL is taken from the part with most text, so that no teaser wins."""
+        """Return the items of the parts. Each URL is taken from one part only."""
         rows = []
         for part in parts:
             for item in part.items:
                 is_record = isinstance(item, dict) and self.is_record(item)
                 rows.append((part, item, self.outline(item) if is_record else RecordOutline()))
-        best_last = sorted(rows, key=lambda row: (row[2].text_chars, row[0] is main))
-        owners = {outline.url: part for part, _, outline in best_last}
+        rivals = defaultdict(list)
+        for part, _, outline in rows:
+            rivals[outline.url].append((part, outline))
+        owners = {url: _choose_owner(records, main) for url, records in rivals.items()}
         return [item for part, item, outline in rows if not outline.url or owners[outline.url] is part]
 
     def _has_text_or_date(self, items: Sequence[Any]) -> bool:
@@ -157,6 +171,22 @@ class RecordFinder:
         if any(isinstance(value, str) and value.startswith("http") for value in item.values()):
             return False  # it may be a story with links to related ones
         return any(isinstance(value, list) and self._has_titled_record(value) for value in item.values())
+
+
+def _choose_owner(records: list[tuple[_DocumentPart, RecordOutline]], main: _DocumentPart | None) -> _DocumentPart:
+    """Return the part whose record is the story, among these records of one URL.
+
+    That is the main part, unless it has only a teaser. A longer text may well be a revision with a retracted claim.
+    """
+    records = [(part, outline) for part, outline in records if not part.is_side_list] or records
+    longest_part, longest = max(records, key=lambda record: record[1].text_chars)
+    has_story = any(part is main and not _is_teaser_of(outline, longest) for part, outline in records)
+    return main if main and has_story else longest_part
+
+
+def _is_teaser_of(record: RecordOutline, story: RecordOutline) -> bool:
+    is_much_shorter = record.text_chars < MAX_TEASER_SHARE * story.text_chars
+    return is_much_shorter and (record.title == story.title or not record.text_chars)
 
 
 def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:

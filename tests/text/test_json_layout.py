@@ -12,7 +12,7 @@ STORIES = [BOAT | {"body": "It sank at noon."}, JURY | {"body": "It met at noon.
 
 
 def outline(fields):
-    return RecordOutline(fields.get("url", ""), len(fields.get("body", "")), "date" in fields)
+    return RecordOutline(fields.get("url", ""), len(fields.get("body", "")), "date" in fields, fields.get("title"))
 
 
 def find(document):
@@ -104,3 +104,18 @@ def test_a_section_may_have_further_fields():
 def test_a_longer_list_without_texts_does_not_keep_the_stories_out():
     pictures = [ALBUM | {"url": f"https://quay.example/{number}.jpg", "date": "2026-11-23"} for number in range(3)]
     assert find({"items": STORIES, "pictures": pictures})[0][:2] == STORIES
+
+
+@pytest.mark.parametrize(
+    ("name", "record", "count"),
+    [
+        ("revisions", BOAT | {"body": "It sank at noon, because its captain was drunk, a witness said."}, 1),
+        ("post_comments", BOAT | {"body": "I saw it sink, and I have never seen the like."}, 5),
+        ("earlier", BOAT | {"body": "It sank at about noon."}, 1),
+        ("earlier", BOAT | {"title": "Drunk", "body": "It sank at noon, because its captain was drunk."}, 1),
+    ],
+)
+def test_a_revision_or_a_comment_does_not_replace_its_post(name, record, count):
+    records, notes = find({name: [record] * count, "posts": STORIES})
+    assert records == STORIES
+    assert "not used" in notes
