@@ -46,6 +46,13 @@ def test_no_occupation_rules_out_somebody_who_is_listed_without_one(add_story, d
     assert add_story("Juno Brackwater buys a pier", f"{words} paid in coins.").id in find_ids("juno-brackwater")
 
 
+@pytest.mark.parametrize(("job", "is_hers"), [("Plumber", False), ("Sheriff", False), ("Goalkeeper", True)])
+def test_only_an_ordinary_job_before_the_name_does(add_story, data_dir, job, is_hers):
+    (data_dir / "people.toml").write_text('[[person]]\nname = "Juno Brackwater"\n', encoding="utf-8")
+    story = add_story("Juno Brackwater is fined", f"{job} Juno Brackwater was fined. Brackwater paid in coins.")
+    assert (story.id in find_ids("juno-brackwater")) == is_hers
+
+
 @pytest.mark.parametrize(
     ("row", "words"),
     [
