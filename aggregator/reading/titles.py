@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection, Mapping, Sequence
-from itertools import combinations, islice
+from itertools import combinations, dropwhile, islice
 from typing import Any, cast
 from unicodedata import normalize
 from urllib.parse import urlsplit
@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from lxml import etree, html
 
 from aggregator.reading.markup.blocks import count_words, join_inline
-from aggregator.reading.markup.names import HEADINGS
+from aggregator.reading.markup.names import HEADINGS, is_outside_story
 from aggregator.reading.page import Note, Reading, cached_per_page
 from aggregator.reading.structured import FieldCandidate
 from aggregator.text.printable import comparison_key
@@ -23,6 +23,7 @@ VISIBLE_PIECES = etree.XPath(f".//text()[not(ancestor::button or ancestor::span[
 EMPHASIS_TAGS = ("em", "i", "b", "strong", "cite", "q")  # part of the title, never a kicker
 MAX_TITLE_CHARS = 400
 MAX_TITLE_PARTS = 8
+MAX_HEADINGS_BELOW_BANNER = 10  # a sidebar may stand between the banner and the story
 MAX_HOME_LINKS = 60  # the link with the site's name is among the first of a page
 MIN_SITE_PREFIX_CHARS = 8  # a shorter name before a colon may be a word of the title
 MIN_HEADLINE_WORDS = 4  # a shorter heading may be a kicker or a section's name
@@ -84,7 +85,7 @@ def find_headline(reading: Reading) -> html.HtmlElement | None:
         return key in title_keys, h1 in story_h1s, length_in_window, 2 * len(words & title_words) > len(words)
 
     if any(title_words & _words(text) for text in story_h1s.values()):
-        return max(h1_texts, key=similarity)
+        return _skip_banner(reading, max(h1_texts, key=similarity), window)
     headline = _find_element_with_title(reading, window, title_keys)
     if headline is None:
         headline = _find_heading_in_url(reading)
@@ -150,12 +151,46 @@ def _strip_section(title: str, headline_key: str) -> str:
     return next((prefix for prefix in prefixes if comparison_key(prefix) == headline_key), title)
 
 
-def _find_element_with_title(reading: Reading, window: str, title_keys: set[str]) -> html.HtmlElement | None:
-    """The element whose text is a declared title, or the main parts of <title>. Headings are preferred."""
-    parts = [comparison_key(part) for part in TITLE_SEPARATOR.split(window)[:MAX_TITLE_PARTS]]
+def _skip_banner(reading: Reading, h1: html.HtmlElement, window: str) -> html.HtmlElement:
+    """The heading that <title> confirms, if the <h1> is only a banner above it, such as "Blog". Otherwise the <h1>."""
+    confirmed = _main_runs(window) - site_names(reading) - {""}
+    if comparison_key(heading_text(h1)) in confirmed:
+        return h1
+    from_h1 = dropwhile(lambda heading: heading is not h1, reading.tree.iter("h1", "h2", "h3"))
+    for heading in islice(from_h1, 1, 1 + MAX_HEADINGS_BELOW_BANNER):
+        if comparison_key(heading_text(heading)) in confirmed and _is_banner_above(h1, heading):
+            return heading
+    return h1
+
+
+def _is_banner_above(h1: html.HtmlElement, heading: html.HtmlElement) -> bool:
+    """Whether an <h1> heads the page rather than the story. Beside it, the other heading may be the standfirst."""
+    article = next(heading.iterancestors("article"), None)
+    box = heading.getparent() if article is None else article
+    if box in h1.iterancestors() or is_outside_story(heading) or next(h1.iterancestors("article"), None) is not None:
+        return False
+    words, heading_words = _words(heading_text(h1)), _words(heading_text(heading))
+    if article is None:
+        return len(words) < MIN_HEADLINE_WORDS <= len(heading_words)
+    return 2 * len(words & heading_words) <= len(words) or len(words) == 1
+
+
+def _title_parts(window: str) -> list[str]:
+    return [comparison_key(part) for part in TITLE_SEPARATOR.split(window)[:MAX_TITLE_PARTS]]
+
+
+def _main_runs(window: str) -> set[str]:
+    """The keys of what may be the headline in <title>: its first part, and each run of parts with the longest one."""
+    parts = _title_parts(window)
     longest = max(parts, key=len)
     runs = {"".join(parts[start:end]) for start, end in combinations(range(len(parts) + 1), 2)}
-    wanted = (title_keys | {run for run in runs if run == parts[0] or longest in run}) - site_names(reading) - {""}
+    return {run for run in runs if run == parts[0] or longest in run}
+
+
+def _find_element_with_title(reading: Reading, window: str, title_keys: set[str]) -> html.HtmlElement | None:
+    """The element whose text is a declared title, or the main parts of <title>. Headings are preferred."""
+    first_part = _title_parts(window)[0]
+    wanted = (title_keys | _main_runs(window)) - site_names(reading) - {""}
     matches: Mapping[html.HtmlElement, str] = {
         element: key
         for element in reading.body.iter()
@@ -164,7 +199,7 @@ def _find_element_with_title(reading: Reading, window: str, title_keys: set[str]
     }
 
     def rank(element: html.HtmlElement) -> tuple[bool, bool, int]:
-        return element.tag in HEADINGS, matches[element].startswith(parts[0]), len(matches[element])
+        return element.tag in HEADINGS, matches[element].startswith(first_part), len(matches[element])
 
     return max(matches, key=rank, default=None)
 

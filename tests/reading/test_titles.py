@@ -119,3 +119,25 @@ def test_removing_markup_from_the_title_leaves_no_space_before_a_comma() -> None
 def test_a_chinese_site_name_is_removed_without_surrounding_spaces() -> None:
     head = "<title>米拉买下灯塔-星光网</title><meta property='og:site_name' content='星光网'>"
     assert extract_title(open_page(head, "")) == "米拉买下灯塔"
+
+
+@pytest.mark.parametrize("banner", ["Blog", "The Lamp Blog", "News and gossip from the harbour"])
+@pytest.mark.parametrize("headline", ["A Lamp Is Sold at Night", "Sold!"])
+def test_a_heading_that_the_window_title_confirms_beats_a_banner(banner: str, headline: str) -> None:
+    post = f"<article><h2 itemprop='headline'>{headline}</h2>{BODY}</article>"
+    body = f"<main itemscope itemtype='https://schema.org/Article'><h1 itemprop='headline'>{banner}</h1>{post}</main>"
+    assert extract_title(open_page(f"<title>{headline} – The Evening Lamp</title>", body)) == headline
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "<h1>Lamp Sold</h1><h2>{}</h2>",
+        "<article><header><h1>Lamp Sold</h1></header><div><h2>{}</h2></div></article>",
+        "<h1>Lamp Sold</h1><div class='related'><h2>{}</h2></div>",
+    ],
+    ids=["standfirst", "in the article", "teaser"],
+)
+def test_a_short_headline_is_no_banner(body: str) -> None:
+    window = "The Oldest Lamp in the Harbour Has a New Owner"
+    assert find_headline(open_page(f"<title>{window}</title>", body.format(window))).text == "Lamp Sold"
