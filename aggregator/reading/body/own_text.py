@@ -1,0 +1,105 @@
+"""Finds the text that clearly belongs to a page's headline, and the teasers that stand outside its box.
+
+Beside a post of a few sentences, the excerpts of other posts have most of the page's words, and would win.
+"""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import dropwhile, takewhile
+
+from aggregator.reading.body.other_stories import (
+    MAX_SUMMARY_WORDS,
+    MIN_PROSE_WORDS,
+    READ_MORE,
+    TEASER_LINK_DENSITY,
+    is_linked_heading,
+    leads_to_story,
+)
+from aggregator.reading.markup.blocks import Block, DomNode, ends_sentence
+from aggregator.reading.markup.names import boilerplate_name, is_marked_as_standfirst, is_marked_as_story
+
+MIN_TEASERS = 2  # a single link above a paragraph may be a "read also" in the story
+CARD_TAGS = frozenset({"article", "li"})  # of which a row holds one teaser each, however long that is
+POST_CLASS = re.compile(r"(?:entry|post)-content")  # in WordPress's themes, many of which have no <article>
+
+
+@dataclass(frozen=True, slots=True)
+class OwnText:
+    """post: the headline's <article>, or else the box that is marked as its content. first: its first sentence."""
+
+    post: DomNode
+    first: Block
+
+
+def find_own_text(blocks: Sequence[Block], headline: DomNode) -> OwnText | None:
+    """Return the text of the headline's post. None if it has only a standfirst, or if the markup shows no post."""
+    headline_path = set(headline.path())
+    article = next((node for node in headline.path() if node.tag == "article"), None)
+    for block in dropwhile(lambda block: headline not in block.node.path(), blocks):
+        if not _is_sentence(block) or headline in block.node.path():
+            continue
+        boxes = list(takewhile(lambda node: node not in headline_path, block.node.path()))
+        is_in_header = any(node.tag == "header" for node in block.node.path())
+        if is_in_header or any(map(_is_no_text, boxes)):
+            continue
+        post = article or next((box for box in reversed(boxes) if _is_post_content(box)), None)
+        return OwnText(post, block) if post and post in block.node.path() else None
+    return None
+
+
+def _is_sentence(block: Block) -> bool:
+    """Return whether a block is prose, and neither a label nor a link."""
+    is_long_enough = block.words >= MIN_PROSE_WORDS
+    return is_long_enough and block.link_density <= TEASER_LINK_DENSITY and ends_sentence(block.text)
+
+
+def find_teasers(outside: Sequence[Block], kept: set[DomNode]) -> set[DomNode]:
+    """Return the boxes that consist of teasers, each a link to another story with its excerpt.
+
+    outside: the blocks outside the post. kept: the nodes around the post and its headline.
+    """
+    contents: defaultdict[DomNode, list[Block]] = defaultdict(list)
+    for block in outside:
+        for node in takewhile(lambda node: node not in kept, block.node.path()):
+            contents[node].append(block)
+    link_counts: Counter[DomNode] = Counter()
+    for link in filter(_is_teaser_link, outside):
+        boxes = (node for node in link.node.path() if node in contents)
+        if box := next((box for box in boxes if any(map(_is_excerpt, contents[box]))), None):
+            link_counts[box] += 1
+    rows = Counter((box.parent, box.tag) for box in link_counts if box.tag in CARD_TAGS)
+    teasers = {box for box in link_counts if rows[box.parent, box.tag] >= MIN_TEASERS}
+    teasers |= {box for box, count in link_counts.items() if box.words <= MAX_SUMMARY_WORDS * count}
+    teasers = {box for box in teasers if _is_led_by_link(contents[box]) and not _is_in_story_box(box, kept)}
+    return teasers if sum(link_counts[box] for box in teasers) >= MIN_TEASERS else set()
+
+
+def _is_post_content(node: DomNode) -> bool:
+    return POST_CLASS.search(node.element.get("class", "")) is not None
+
+
+def _is_no_text(node: DomNode) -> bool:
+    is_front_matter = node.tag == "figure" or is_marked_as_standfirst(node.element)
+    return is_front_matter or bool(boilerplate_name(node.element))
+
+
+def _is_teaser_link(block: Block) -> bool:
+    return is_linked_heading(block) or leads_to_story(block)
+
+
+def _is_excerpt(block: Block) -> bool:
+    return block.words >= MIN_PROSE_WORDS and block.link_density <= TEASER_LINK_DENSITY
+
+
+def _is_led_by_link(blocks: Sequence[Block]) -> bool:
+    """Return whether the prose of a box follows a link, or ends with "Read more"."""
+    before_link = takewhile(lambda block: not _is_teaser_link(block), blocks)
+    return not any(map(_is_sentence, before_link)) or bool(READ_MORE.match(blocks[-1].text))
+
+
+def _is_in_story_box(teaser: DomNode, kept: set[DomNode]) -> bool:
+    """Return whether a teaser is in a box such as "article-body", where it may be an item of a list story."""
+    boxes = takewhile(lambda node: node not in kept, teaser.path())
+    return any(box.tag != "article" and is_marked_as_story(box.element) for box in boxes)

@@ -1,0 +1,59 @@
+"""Teasers outside a post are never its body, however short the post is."""
+
+import pytest
+
+from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story
+
+TEXT = "Mira Solano has bought the lighthouse at the end of the pier, and she showed it to her fans in this short film."
+EXCERPT = "The harbour master has new plans for quay number {}, and the people of the town are to vote on them soon. "
+SAID = "I saw her at the market last week, and she was buying far more onions than one person could ever need."
+POSTS = {
+    "article": f"<article><h1>{TITLE}</h1><div class='entry-content'><p>{TEXT}</p></div></article>",
+    "bare article": f"<article><h1>{TITLE}</h1><p>{TEXT}</p></article>",
+    "block theme": f"<div><h1>{TITLE}</h1></div><div class='entry-content wp-block-post-content'><p>{TEXT}</p></div>",
+}
+
+
+def read_body(markup):
+    return extract_story(f"<html lang='en'><title>{TITLE}</title><body><main>{markup}</main></body></html>").body
+
+
+def make_teasers(template, count=5, sentences=2):
+    links = [f"<a href='/quay-{number}'>New plans for quay number {number}</a>" for number in range(count)]
+    return "".join(template.format(link, EXCERPT.format(number) * sentences) for number, link in enumerate(links))
+
+
+BOXES = {
+    "list": f"<ul>{make_teasers('<li>{}<div>{}</div></li>')}</ul>",
+    "long cards": f"<div>{make_teasers('<article><h3>{}</h3><p>{}</p></article>', sentences=12)}</div>",
+    "no cards": f"<section><h2>More</h2>{make_teasers('<h3>{}</h3><p>{}</p>')}</section>",
+    "neighbours": f"<div>{make_teasers('<div><p>{}</p><p>{}</p></div>', count=2)}</div>",
+    "comments": f"<div class='sidebar'><h2>Readers say</h2><ol>{f'<li><p>{SAID}</p></li>' * 4}</ol></div>",
+}
+
+
+@pytest.mark.parametrize("post", POSTS)
+@pytest.mark.parametrize("box", BOXES)
+def test_a_short_post_has_only_its_own_text(post, box):
+    assert read_body(POSTS[post] + BOXES[box]) == TEXT
+    assert read_body(BOXES[box] + POSTS[post]) == TEXT
+
+
+def test_the_class_of_a_post_may_name_its_buttons():
+    post = f"<article><div class='post-content social-icons-on-top'><h1>{TITLE}</h1><p>{TEXT}</p></div></article>"
+    assert read_body(f"{post}<div id='comments'>{f'<p>{SAID}</p>' * 6}</div>") == TEXT
+
+
+@pytest.mark.parametrize("layout", ["with-sidebar", "sidebar", "rest"])
+def test_a_story_that_goes_on_outside_the_article_stays_whole(layout):
+    rest = f"<div class='{layout}'><p><a href='/quay'>Read about the new quay</a></p>{BODY}{BOXES['list']}</div>"
+    body = read_body(POSTS["article"] + rest)
+    assert all(paragraph in body for paragraph in PARAGRAPHS)
+
+
+@pytest.mark.parametrize(
+    "top", [f"<h1>{TITLE}</h1><p class='standfirst'>{TEXT}</p>", f"<header><h1>{TITLE}</h1><p>{TEXT}</p></header>"]
+)
+def test_a_list_story_may_follow_an_article_that_has_only_a_standfirst(top):
+    body = read_body(f"<article>{top}</article><div>{make_teasers('<h2>{}</h2><p>{}</p>', sentences=3)}</div>")
+    assert all(EXCERPT.format(number).strip() in body for number in range(5))
