@@ -31,9 +31,6 @@ def program(
 ) -> None:
     """Crawl celebrity news sites, search the stories by celebrity, and build a daily digest.
 
-    Start with "aggregator demo", which needs no network. Then create your own project with "aggregator init DIR". Add
-    --help to any command to see its options and examples.
-
-    Settings come from the nearest directory, at or above the current one, that contains scrapy.cfg, settings/ and
-    pipelines/. Outside a project, the defaults apply. The environment variable AGGREGATOR_NAME overrides setting NAME.
+    Start with "aggregator demo", which needs no network. Then create a project with "aggregator init DIR", and run the
+    other commands in that directory. Add --help to any command to see its options and examples.
     """

@@ -28,10 +28,17 @@ def test_the_first_steps_are_listed_before_the_other_commands(run: CliRunner) ->
 
 
 def test_every_command_is_listed_once_under_its_task(run: CliRunner) -> None:
-    panels = parse_panels(run("--help").stdout)
-    del panels["Options"]
-    assert panels == {task: list(names) for task, names in COMMANDS_BY_TASK.items()}
-    assert [name for names in panels.values() for name in names] == list(COMMANDS)
+    output = run("--help").stdout
+    tasks = {"First steps": parse_panels(output)["First steps"]}
+    for item in output.partition("Other commands:")[2].split("•")[1:]:
+        task, _, names = item.partition(":")
+        tasks[task.strip()] = names.replace(",", " ").split()
+    assert tasks == {task: list(names) for task, names in COMMANDS_BY_TASK.items()}
+    assert [name for names in tasks.values() for name in names] == list(COMMANDS)
+
+
+def test_the_help_fits_on_one_screen(run: CliRunner) -> None:
+    assert len(run("--help").stdout.splitlines()) <= 45
 
 
 @pytest.mark.slow
