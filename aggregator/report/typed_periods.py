@@ -1,6 +1,7 @@
 """Makes the period that a report's query names the period of the report."""
 
 import re
+from datetime import datetime
 
 from aggregator.errors import BadInput
 from aggregator.query.field_gaps import close_time_gaps
@@ -23,21 +24,37 @@ def take_typed_period(query: str, dates: Between | None, lookup: Lookup, clock: 
     dates: the period that was chosen apart from the query, if any.
     """
     rest, typed = _split_period(query, lookup)
-    if typed is None:
+    if typed is None or _stays_a_filter(typed, rest, dates, clock.now):
         return query, dates
-    if typed.end is None or typed.end > clock.now:
-        # The link of a weekly watch has dates, and ignores "today". A period that can't be reported stays a filter.
-        can_be_reported = typed.start is not None and clock.now - MAX_PERIOD < typed.start < clock.now
-        if dates or not rest or not can_be_reported:
-            return query, dates
-    if dates is None and typed.start is None:  # it would become a week
-        raise BadInput(f"the period in {query[:200]!r} has no start; name both ends, or a month or a year")
-    if dates is None:
-        return rest, typed
+    if dates:
+        return rest, _narrow_dates(dates, typed, query)
+    return rest, _require_start(typed, query)
+
+
+def _stays_a_filter(typed: Between, rest: str, dates: Between | None, now: datetime) -> bool:
+    """Return whether a period that is not over, such as "today" or "this month", remains part of the query."""
+    is_over = typed.end is not None and typed.end <= now
+    if is_over:
+        return False
+    if dates:  # the link of a weekly watch has dates, and ignores "today"
+        return True
+    can_be_reported = typed.start is not None and now - MAX_PERIOD < typed.start < now
+    return not rest or not can_be_reported
+
+
+def _narrow_dates(dates: Between, typed: Between, query: str) -> Between | None:
+    """Return the days that both have, as for "in March" in a report on a year. Raises BadInput if there is none."""
     period = find_period(all_of(typed, dates))
     if period and period.start and period.end and period.start >= period.end:
         raise BadInput(f"the period in {query[:200]!r} is outside the report's dates; leave out one of the two")
-    return rest, period
+    return period
+
+
+def _require_start(typed: Between, query: str) -> Between:
+    """Return a period such as "in March". Raises BadInput for one such as "before March", which would become a week."""
+    if typed.start is None:
+        raise BadInput(f"the period in {query[:200]!r} has no start; name both ends, or a month or a year")
+    return typed
 
 
 def _split_period(query: str, lookup: Lookup) -> tuple[str, Between | None]:
