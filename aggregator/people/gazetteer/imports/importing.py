@@ -10,7 +10,7 @@ from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
 from aggregator.people.gazetteer.imports import occupations
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
 from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
-from aggregator.people.gazetteer.imports.stage_names import AliasNeed, choose_conditions
+from aggregator.people.gazetteer.imports.stage_names import AliasNeed, choose_rule
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.spelling.fold import key
 
@@ -204,6 +204,6 @@ def _add_conditions(
     """The alias as it is stored, with the conditions that one word needs. jobs: the occupations of its owner."""
     if " " in key(alias):
         return alias
-    conditions = choose_conditions(alias, row, jobs, lookup)
-    report.add_one_word(alias, owner, AliasNeed.from_conditions(conditions))
-    return f"{alias} {{{', '.join(conditions)}}}" if conditions else alias
+    rule = choose_rule(alias, row, jobs, lookup)
+    report.add_one_word(alias, owner, rule.need)
+    return rule.format_alias(alias)

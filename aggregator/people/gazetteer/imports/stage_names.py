@@ -1,6 +1,7 @@
 """Decides how much evidence an imported alias of one word needs in a story."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from enum import Enum, auto
 from functools import cache
 
@@ -14,7 +15,6 @@ from aggregator.people.spelling.vocabulary import is_dictionary_word, load_vocab
 from aggregator.people.word_lists import WordLists
 
 MIN_COINED_CHARS = 4  # a shorter word may be an abbreviation
-BESIDE_FULL_NAME = (IN_STORY,)
 _OTHER_LANGUAGES = ("de", "es", "fr", "it", "pt")
 
 
@@ -25,30 +25,41 @@ class AliasNeed(Enum):
     FULL_NAME_OR_WORK = auto()
     FULL_NAME = auto()
 
-    @classmethod
-    def from_conditions(cls, conditions: tuple[str, ...]) -> "AliasNeed":
-        """Classify a result of `choose_conditions`."""
-        if not conditions:
-            return cls.NOTHING
-        return cls.FULL_NAME if conditions == BESIDE_FULL_NAME else cls.FULL_NAME_OR_WORK
+
+@dataclass(frozen=True, slots=True)
+class AliasRule:
+    """When an alias of one word counts. work_words: for FULL_NAME_OR_WORK, the words about the person's work."""
+
+    need: AliasNeed
+    work_words: tuple[str, ...] = ()
+
+    def format_alias(self, alias: str) -> str:
+        """Return the alias as the list of people stores it, such as "Merrowick {story, music}"."""
+        if self.need is AliasNeed.NOTHING:
+            return alias
+        conditions = ", ".join((IN_STORY, *self.work_words))
+        return f"{alias} {{{conditions}}}"
 
 
-def choose_conditions(alias: str, row: PersonRow, occupations: Iterable[str], lookup: PeopleLookup) -> tuple[str, ...]:
-    """Return the conditions for an alias of one word. A coined word needs none.
+def choose_rule(alias: str, row: PersonRow, occupations: Iterable[str], lookup: PeopleLookup) -> AliasRule:
+    """Return the rule for an alias of one word. A coined word, such as "Zarnelle", needs nothing.
 
-    A word that people, brands or places may have needs words about the person's work. An ordinary word, a common first
-    name and the aliases of a public data set, which nobody has chosen as stage names, need the full name.
+    A word that people, brands or places may have, such as "Merrowick" for Odalys Merrowick, needs words about the
+    person's work. An ordinary word, such as "Honey", needs the full name. So do a common first name and the aliases of
+    a public data set, which nobody has chosen as stage names.
     """
     word = key(alias)
     is_from_data_set = row.sitelinks is not None
     if is_from_data_set or _is_common(word):
-        return BESIDE_FULL_NAME
+        return AliasRule(AliasNeed.FULL_NAME)
     is_part_of_name = word in key(row.name).replace(" ", "")
     may_be_shared = is_part_of_name or lookup.is_part_of_name(word) or _is_known_name(word)
     if not may_be_shared and len(word) >= MIN_COINED_CHARS:
-        return ()
-    topics = {topic for occupation in occupations for topic in TOPICS.get(occupation, ())}
-    return (IN_STORY, *sorted(topics))
+        return AliasRule(AliasNeed.NOTHING)
+    work_words = {topic for occupation in occupations for topic in TOPICS.get(occupation, ())}
+    if not work_words:
+        return AliasRule(AliasNeed.FULL_NAME)
+    return AliasRule(AliasNeed.FULL_NAME_OR_WORK, tuple(sorted(work_words)))
 
 
 def _is_common(word: str) -> bool:
