@@ -1,8 +1,8 @@
-"""The first half of deduplication: stores a story's most distinctive terms in `profile`, as its fingerprint.
+"""Computes a story's fingerprint, which is its most distinctive terms. This stage marks no duplicates.
 
-After indexing, `DuplicateFinder` (aggregator/dedupe/duplicates.py) compares the text with the ten stories whose
-profiles are most similar. A copy is kept and gets `duplicate_of`, and searches list its original. That step comes
-later because the original may be from another crawl or machine.
+`Clusterer` (aggregator/dedupe/clusterer.py) marks them after the stories are stored, at the latest when the crawl ends,
+because the original may be from another crawl or machine. Its `DuplicateFinder` compares the text with the ten stories
+whose fingerprints are most similar. A copy is kept and gets `duplicate_of`, and searches list its original.
 """
 
 from dataclasses import replace
