@@ -171,6 +171,11 @@ class Group:
         """The canonical name."""
         return self.aliases[0].text
 
+    @property
+    def origin(self) -> Provenance:
+        """Where the group comes from."""
+        return FROM_LIST if _SHIPPED_SOURCE.fullmatch(self.source) else FROM_USER
+
 
 def _with_name_first(slug: str, name: str, aliases: tuple[Alias, ...], source: str) -> tuple[Alias, ...]:
     if not key(name):

@@ -93,7 +93,11 @@ def test_a_users_group_makes_its_members_companions(tmp_path: Path) -> None:
         PAIR + '[[group]]\nname = "The Quillons"\nkind = "band"\nmembers = ["Mara Quillon", "otto-vanewood"]\n'
     )
     assert load(path).companions("mara-quillon") == {"otto-vanewood"}
-    assert [person.id for person in load(path).find("the quillons")] == ["mara-quillon", "otto-vanewood"]
+    assert [person.id for person in load(path).find("the quillons")] == [
+        "the-quillons",
+        "mara-quillon",
+        "otto-vanewood",
+    ]
 
 
 @pytest.mark.parametrize(
