@@ -16,7 +16,7 @@ from aggregator.model import Story
 from aggregator.text.printable import comparison_key, sanitize
 from aggregator.text.urls import story_id
 
-_LISTS_OF_NEWS = ("events", "also", "watched", "since_midnight", "changes", "sections")  # fields of an edition
+_LISTS_OF_NEWS = ("events", "also", "watched", "since_midnight", "changes", "sections", "mentions")  # of an edition
 
 
 class FileNews:

@@ -26,7 +26,8 @@ def open_picture_cache(config: Config) -> PictureCache:
 
 def fetch_lead_picture(edition: Edition, cache: PictureCache) -> bytes:
     """Return the picture of the top event, or no bytes if it has none that is suitable for mail."""
-    url = edition.events[0].lead.image if edition.events else None
+    events = edition.main_events
+    url = events[0].lead.image if events else None
     if not url:
         return b""
     body = asyncio.run(cache.get(url))

@@ -46,8 +46,8 @@ def build_section(
     return Section(person, person_name(person, stories), len(stories), tuple(entries))
 
 
-def build_entry(story: Story, role: str, zone: ZoneInfo) -> DigestEntry:
-    """Return a story as a digest shows it, with its time in the digest's zone."""
+def build_entry(story: Story, role: str, zone: ZoneInfo, *, words: str | None = None) -> DigestEntry:
+    """Return a story as a digest shows it, with its time in the digest's zone. words: replace its opening."""
     return DigestEntry(
         id=story.id,
         title=display_title(story),
@@ -57,7 +57,7 @@ def build_entry(story: Story, role: str, zone: ZoneInfo) -> DigestEntry:
         published=story.local_time(zone) if story.published else None,
         is_day=story.published_precision == "day",
         role=role,
-        excerpt=_complete_excerpt(story),
+        excerpt=_complete_excerpt(story) if words is None else words,
         image=story.image if (story.image or "").startswith("https://") else None,
         language=story.language or "",
         event=story.cluster or "",

@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from urllib.parse import quote, unquote
 
+from aggregator.digest.chosen import ChosenPerson
 from aggregator.model import Story
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.unlisted import tag_printed_name
@@ -17,6 +18,11 @@ _PREFIX = "printed:"  # no id of the gazetteer has a colon
 def make_printed_id(name: str) -> str:
     """Return the id for an unlisted name. It keeps the punctuation, which the index needs to find the name."""
     return _PREFIX + quote(normalize_name(name), safe="")
+
+
+def choose_unlisted(name: str) -> ChosenPerson:
+    """Return the person of `make_printed_id`."""
+    return ChosenPerson(name.title() if name.islower() else name, printed_names=_list_spellings(make_printed_id(name)))
 
 
 def match_person(person_id: str) -> Node:

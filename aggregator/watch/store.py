@@ -2,9 +2,10 @@
 
 import base64
 import hmac
+import json
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from aggregator.channels.subscriptions import delete_subscriptions, has_unsubscribed
@@ -19,6 +20,9 @@ WATCH_KIND = "watch"
 ALERT_KIND = "alert"  # keys: NAME for the state of a watch, NAME/SLOT for a bulletin, digest:NAME:… for sent digests
 MAX_WATCHES = 500
 MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
+KEEP_EARLIER_QUERIES = timedelta(days=14)  # a digest reads the records of the week before its day
+MAX_EARLIER_BYTES = 40_000  # an entry holds 64 KiB
+_QUERY_FIELDS = ("query", "since", "timezone", "has_old_query", "unlisted_names")
 
 
 def list_watches(index: Index) -> tuple[Watch, ...]:
@@ -29,6 +33,13 @@ def list_watches(index: Index) -> tuple[Watch, ...]:
 def get_watch(index: Index, name: str) -> Watch:
     """Raises UnknownWatch."""
     return _load(_get_entry(index, name))
+
+
+def list_earlier_versions(index: Index, watch: Watch) -> list[Watch]:
+    """The watch with each query that it had until recently, oldest first."""
+    entry = index.get_entry(WATCH_KIND, watch.name)
+    earlier = entry.value.get("earlier_queries", []) if entry else []
+    return [from_dict(Watch, {**to_dict(watch), **fields}) for fields in earlier]
 
 
 def get_secret(index: Index, name: str) -> str:
@@ -92,9 +103,22 @@ def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Wat
         watch = replace(edit(before), name=name).validated()
         if watch.query != before.query:
             watch = replace(watch, has_old_query=False)
+            value = {**value, "earlier_queries": _add_earlier_query(value.get("earlier_queries", []), before, watch)}
         return {**value, "sharing": value.get("sharing", value["channels"]), **to_dict(watch)}
 
     return _load(_require(update_entry(index, WATCH_KIND, name, edit_entry), name))
+
+
+def _add_earlier_query(earlier: list[dict[str, Any]], before: Watch, after: Watch) -> list[dict[str, Any]]:
+    """The earlier queries with that of `before`, and without those that were replaced long ago or don't fit."""
+    fields = to_dict(before)
+    queries = [*earlier, {name: fields[name] for name in _QUERY_FIELDS}]
+    # A query was replaced when the next one began.
+    while len(queries) > 1 and datetime.fromisoformat(queries[1]["since"]) < after.since - KEEP_EARLIER_QUERIES:
+        del queries[0]
+    while len(json.dumps(queries)) > MAX_EARLIER_BYTES:
+        del queries[len(queries) // 2]  # of many changes in a row, the first and the last most likely had a digest
+    return queries
 
 
 def pause_watch(index: Index, name: str) -> Watch:

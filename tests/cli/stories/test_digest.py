@@ -67,10 +67,12 @@ def test_a_digest_hides_duplicates_and_obeys_the_story_limit(
     assert len(odalys["entries"]) == 1
 
 
-def test_a_digest_for_one_celebrity_has_only_headlines_that_name_them(run: CliRunner, populated_dir: Path) -> None:
+def test_a_digest_for_one_celebrity_sets_a_mention_apart_from_the_news(run: CliRunner, populated_dir: Path) -> None:
     options = (*DAY, "--format", "markdown", "--out", "-")
     assert "Odalys Merrowick opens a bakery" in run("digest", "-c", "Odalys Merrowick", *options).stdout
-    assert "names them in its headline." in run("digest", "-c", "Tavi B", *options).stdout
+    news, mentions = run("digest", "-c", "Tavi B", *options).stdout.split("## Mentioned in other stories")
+    assert "Odalys Merrowick" not in news
+    assert "Tavian Brightwater bought the first loaf" in mentions
 
 
 def test_a_digest_gives_no_full_text(run: CliRunner, populated_dir: Path) -> None:

@@ -1,0 +1,140 @@
+"""Finds out whether a watch asks for one person, or for several joined by OR. Its digest then gives each a place."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime
+
+from aggregator.digest.chosen import ChosenPerson, choose_listed, sort_chosen
+from aggregator.people import Gazetteer
+from aggregator.people.spelling.fold import key
+from aggregator.query.nodes import (
+    And,
+    Between,
+    Constant,
+    Exact,
+    Node,
+    Not,
+    Or,
+    Phrase,
+    Words,
+    conditions,
+    wanted_values,
+)
+from aggregator.query.parser import ParsedQuery
+from aggregator.query.printed_names import is_removal
+from aggregator.search.interpreting import interpret_query
+from aggregator.search.lookup import resolve_names
+from aggregator.search.names import NameRecogniser
+from aggregator.watch.queries import WatchQuery
+
+FILTER_FIELDS = ("site", "language", "author", "section", "kind", "cites", "is")
+
+
+def list_chosen(query: WatchQuery, gazetteer: Gazetteer, now: datetime) -> tuple[ChosenPerson, ...]:
+    """Return the people of a query. There are none if it has anything else but filters, or AND or NOT among them."""
+    subjects = [part for part in _list_conditions(query.parsed) if not _is_filter(part)]
+    if len(subjects) != 1:
+        return ()
+    reader = _NameReader(gazetteer, now)
+    people: list[ChosenPerson] = []
+    tags: list[Exact] = []
+    for alternative in _list_alternatives(subjects[0]):
+        if isinstance(alternative, Exact) and alternative.field in ("celebrity", "about"):
+            tags.append(alternative)
+        elif person := reader.read(alternative):
+            people.append(person)
+        elif not _is_other_spelling(alternative):
+            return ()
+    return sort_chosen([*people, *_group_tags(tags, query.field_names, gazetteer)])
+
+
+def _list_conditions(node: Node) -> Iterator[Node]:
+    """Yield the parts that a query joins by AND. An unlisted name after `about:` is one part."""
+    if isinstance(node, And) and not _read_unlisted(node):
+        for part in conditions(node):
+            yield from _list_conditions(part)
+    else:
+        yield node
+
+
+def _list_alternatives(node: Node) -> Iterator[Node]:
+    """Yield the parts that a query joins by OR. An unlisted name is one part."""
+    if isinstance(node, Or) and not _read_unlisted(node):
+        for part in node.parts:
+            yield from _list_alternatives(part)
+    else:
+        yield node
+
+
+def _is_filter(node: Node) -> bool:
+    match node:
+        case Exact(field, _):
+            return field in FILTER_FIELDS
+        case And(parts) | Or(parts):
+            return all(map(_is_filter, parts))
+        case Not(part):
+            return _is_filter(part)
+    return isinstance(node, Between)
+
+
+def _is_other_spelling(node: Node) -> bool:
+    """Return whether a node is the printed name that `match_tagged_or_printed` adds to a person's tags."""
+    match node:
+        case And((Phrase(), Not(removed), *_)):
+            return is_removal(removed)
+    return False
+
+
+def _read_unlisted(node: Node) -> ChosenPerson | None:
+    """Return the person of a node that a field gives for an unlisted name, or None for any other node."""
+    match node:
+        case Exact("name", name):
+            return ChosenPerson(name, printed_names=(name,))
+        case Or((Exact("name", name), Phrase(text) | Words(text))) if text == name:
+            return ChosenPerson(name, printed_names=(name,))
+        case And((printed, Constant())) if person := _read_unlisted(printed):
+            return replace(person, is_about_only=True)
+    return None
+
+
+def _group_tags(tags: list[Exact], typed_names: tuple[str, ...], gazetteer: Gazetteer) -> Iterator[ChosenPerson]:
+    """Yield a person or a group for each typed name, and a person for each tag that none of these explains."""
+    all_ids = {tag.value for tag in tags}
+    with_mentions = {tag.value for tag in tags if tag.field == "celebrity"}
+    names = [(name, ids) for name in typed_names for ids in resolve_names(name, gazetteer) if all_ids.issuperset(ids)]
+    other_ids = all_ids.difference(id for _, ids in names for id in ids)
+    names += [(id, gazetteer.ids(id)) for id in other_ids]
+    for name, ids in names:
+        person = choose_listed(ids, name, gazetteer)
+        yield replace(person, is_about_only=not with_mentions.issuperset(ids))
+
+
+class _NameReader:
+    """Reads an alternative of a query that is no tag."""
+
+    def __init__(self, gazetteer: Gazetteer, now: datetime) -> None:
+        self._gazetteer = gazetteer
+        self._recogniser = NameRecogniser(gazetteer)
+        self._now = now
+
+    def read(self, node: Node) -> ChosenPerson | None:
+        """Return the person whom a node asks for, or None if it asks for anything else."""
+        match node:
+            case Words(text, None):
+                return self._read_words(text)
+            case Phrase(text, field=None) if " " in text and (person := self._read_words(text)):
+                return replace(person, printed_names=(text,))
+        return _read_unlisted(node)
+
+    def _read_words(self, text: str) -> ChosenPerson | None:
+        if self._recogniser.is_unknown_name(text):
+            name = text.title() if text.islower() else text
+            return ChosenPerson(name, printed_names=(text,))
+        meaning = interpret_query(ParsedQuery(Words(text)), self._recogniser, self._now)
+        if not meaning.subjects or len(meaning.names) != 1 or meaning.names[0].is_together:
+            return None
+        typed_name = meaning.names[0].text
+        person = choose_listed(meaning.subjects, typed_name, self._gazetteer)
+        printed_names = {key(name): name for name in (typed_name, *(name for _, name in meaning.names[0].people))}
+        is_about_only = not any(wanted_values(meaning.node, "celebrity"))
+        return replace(person, printed_names=tuple(printed_names.values()), is_about_only=is_about_only)
