@@ -12,7 +12,12 @@ from aggregator.config.project import PARTS
 from aggregator.model import Page
 from benchmarks import changes
 from tests.support.clock import NOON
-from tests.support.stories import unique_body
+
+BODY = (
+    "Zendaya is an actor, and this invented text only has to be long enough to be compared. It tells of a lighthouse "
+    "whose keeper painted the stairs yellow, bought a rowing boat, planted tomatoes behind the harbour wall, and "
+    "taught the children of the village to read charts on rainy afternoons."
+)
 
 
 @pytest.fixture
@@ -40,7 +45,7 @@ def list_counts(output: str) -> dict[str, str]:
 @pytest.mark.slow
 def test_equal_code_gives_no_difference_and_a_changed_rule_is_reported(checkout, tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / 'own-index'}")
-    story = {"title": "Zendaya acts in a film", "body": unique_body("film"), "published": "2026-11-05"}
+    story = {"title": "Zendaya acts in a film", "body": BODY, "published": "2026-11-05"}
     stories = [{**story, "url": f"https://{site}.example/film"} for site in ("quay", "harbour")]
     export = changes.write_records(tmp_path / "stories.jsonl", stories)
 
