@@ -1,0 +1,72 @@
+"""A project's own band is found by its name."""
+
+from contextlib import closing
+
+import pytest
+
+from aggregator.index import Search, open_index
+from aggregator.people import Tagger, load
+from aggregator.people.gazetteer.changes.operations import Reject, Retire
+from aggregator.people.gazetteer.check import find_problems
+from aggregator.people.gazetteer.journal import Journal
+from aggregator.search.lookup import match_listed_name
+from tests.support.backends import temporary_index
+from tests.support.clients import PEOPLE, SMALL, STAR
+from tests.support.newsroom import NOON, make_full_story
+
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
+TOUR = "{name} will play twenty village halls, the band said. The second album of {name} is out in March."
+PORTER = "A porter was arrested on Sunday, the police said.\n\nNight shift staff had noticed that silver was missing."
+
+
+@pytest.fixture
+def write_band(tmp_path):
+    def write(name, kind="band"):
+        path = tmp_path / "people.toml"
+        path.write_text(f'{PEOPLE}[[group]]\nname = "{name}"\nkind = "{kind}"\nmembers = ["{STAR}", "{SMALL}"]\n')
+        return path
+
+    return write
+
+
+def list_tags(path, title, body):
+    return [person.id for person in Tagger(load(path)).tag(title, body, "en").people]
+
+
+@pytest.fixture(params=["embedded", pytest.param("elasticsearch", marks=pytest.mark.elasticsearch)])
+def any_index(request, tmp_path):
+    with temporary_index(request, tmp_path) as address, closing(open_index(address)) as index:
+        yield index
+
+
+def test_the_name_of_a_band_finds_a_story_without_its_members(write_band, any_index):
+    gazetteer = load(write_band("Night Shift"))
+    title, body = "Night Shift announce a spring tour", TOUR.format(name="Night Shift")
+    any_index.put([make_full_story(title=title, body=body, people=Tagger(gazetteer).tag(title, body).people)])
+    any_index.refresh()
+    assert any_index.search(Search(match_listed_name("Night Shift", gazetteer))).total == 1
+
+
+def test_a_name_of_ordinary_words_needs_a_story_about_music(write_band):
+    assert list_tags(write_band("Night Shift"), "Night Shift Worker Arrested At A Hotel", PORTER) == []
+
+
+def test_a_coined_name_counts_in_any_story(write_band):
+    path = write_band("Zorvanauts", "duo")
+    assert list_tags(path, "Zorvanauts buy a lighthouse", "Zorvanauts bought it on Monday.") == ["zorvanauts"]
+
+
+def test_a_cast_gets_no_entry(write_band):
+    assert "zorvanauts" not in load(write_band("Zorvanauts", "cast")).entries
+
+
+def test_a_band_does_not_take_a_persons_name(write_band):
+    assert load(write_band(STAR)).person("tamsin-orrery").occupations == ("actor",)
+
+
+@pytest.mark.parametrize(("change", "is_listed"), [(Reject("Zorvanauts"), True), (Retire("zorvanauts"), False)])
+def test_the_journal_may_have_changes_for_the_name_of_a_band(write_band, change, is_listed):
+    path = write_band("Zorvanauts")
+    Journal(path).write(change, at=NOON)
+    assert ("zorvanauts" in load(path).entries) == is_listed
+    assert find_problems(load(path), NOON.date()) == ()
