@@ -1,12 +1,26 @@
 """Offers the nearest stories when no story has what a query asks for."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from aggregator.index import Index, IndexResponse, Search
 from aggregator.query.analysis import stems
 from aggregator.query.keywords import PLAIN_FIELDS
-from aggregator.query.nodes import And, Between, Everything, Exact, Node, Or, Phrase, Preferring, Words, any_of
+from aggregator.query.nodes import (
+    And,
+    Between,
+    Everything,
+    Exact,
+    Node,
+    Not,
+    Or,
+    Phrase,
+    Preferring,
+    Words,
+    all_of,
+    any_of,
+    wanted_leaves,
+)
 
 MAX_STORIES = 5  # stories that are offered
 PHRASES, TIMES, FILTERS, ALL = "phrases", "times", "filters", "all"  # the conditions that a weaker query drops
@@ -49,9 +63,14 @@ def _weaken(node: Node) -> Iterator[tuple[Node, str]]:
     tried = [node, Everything()]
     for dropped, lacks in steps:
         weaker = _without(node, dropped)
-        if weaker is not None and weaker not in tried:
-            tried.append(weaker)
-            yield weaker, lacks
+        if weaker is None or weaker in tried or (lacks == ALL and _only_excludes(weaker)):
+            continue
+        tried.append(weaker)
+        yield weaker, lacks
+
+
+def _only_excludes(node: Node) -> bool:
+    return all(isinstance(leaf, Not) for leaf in wanted_leaves(node))
 
 
 def _without(node: Node, dropped: Collection[str]) -> Node | None:
@@ -62,7 +81,9 @@ def _without(node: Node, dropped: Collection[str]) -> Node | None:
             remaining = tuple(part for part in weakened if part is not None)
             if not remaining:
                 return None
-            return any_of(remaining) if ALL in dropped or len(remaining) == 1 else replace(node, parts=remaining)
+            if ALL in dropped:
+                return _match_some(remaining)
+            return remaining[0] if len(remaining) == 1 else replace(node, parts=remaining)
         case Preferring(part, bonuses):
             inner = _without(part, dropped)
             return Preferring(inner, bonuses) if inner and inner != Everything() else None
@@ -75,3 +96,10 @@ def _without(node: Node, dropped: Collection[str]) -> Node | None:
         case Exact(field, _) if FILTERS in dropped and field in _FILTERS:
             return None
     return node
+
+
+def _match_some(parts: Sequence[Node]) -> Node | None:
+    """Match the stories with any of the parts. Exclusions stay conditions, because nearly every story meets one."""
+    exclusions = [part for part in parts if isinstance(part, Not)]
+    wanted = [part for part in parts if not isinstance(part, Not)]
+    return all_of(any_of(wanted), *exclusions) if wanted else None

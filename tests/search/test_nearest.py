@@ -31,6 +31,19 @@ def test_no_near_matches_are_offered_if_there_are_results_or_nothing_is_similar(
     assert find('"xylophone quartz"', offers_near=True).near is None
 
 
+@pytest.mark.parametrize(
+    "query", ["Selena Brook", "Selena Brook -marathon", "xylophone -marathon", "xylophone is:original site:nowhere"]
+)
+def test_not_being_excluded_makes_no_story_a_near_match(find: Find, query: str) -> None:
+    assert find(query, offers_near=True).near is None
+
+
+def test_a_near_match_keeps_to_the_exclusions(find: Find) -> None:
+    near = find('"marathon letter" -ran', offers_near=True).near
+    assert near is not None
+    assert [hit.story.id for hit in near.response.hits] == ["printed"]
+
+
 def test_a_headline_that_ends_with_a_time_is_matched_literally(tmp_path: Path) -> None:
     index = open_index(f"embedded:{tmp_path}")
     index.put([make_story("wed", "Milo Vance wed a baker in Ober yesterday", "They danced.", at=9)])
