@@ -45,6 +45,19 @@ def candidate_ranges(forms: Sequence[str], fixed: Collection[int], sure: Collect
                 yield start, start + size
 
 
+def extended_ranges(forms: Sequence[str], names: Sequence[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+    """The ranges that add one word to a recognised name, and may be a longer misspelt one ("milly bobby brown").
+
+    names: the ranges [start, end) of the recognised names of several words. The added word is no ordinary one.
+    """
+    taken = {position for start, end in names for position in range(start, end)}
+    for start, end in names:
+        for added in (start - 1, end):
+            is_free = 0 <= added < len(forms) and added not in taken
+            if is_free and not is_ordinary(forms[added]) and forms[added] not in english.FUNCTION_WORDS:
+                yield min(start, added), max(end, added + 1)
+
+
 class MisspellingIndex:
     """Finds the normalised names that misspelt words may mean.
 

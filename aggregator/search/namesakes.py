@@ -1,7 +1,7 @@
 """Ranks the listed people who share a first name or a surname by their stories, and names them for the user."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from aggregator.index import Index
@@ -9,10 +9,11 @@ from aggregator.model import Person
 from aggregator.people import Gazetteer
 from aggregator.people.matching.spellings import get_spellings
 from aggregator.people.spelling.fold import key
-from aggregator.query.nodes import Exact, any_of
+from aggregator.query.nodes import Everything, Exact, any_of
 from aggregator.search.lookup import remove_possessive
 
 MAX_OTHERS = 3  # in a note
+MAX_FILTERED_TAGS = 200  # with more, it is quicker to go through all stories than to build a filter
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,19 +57,29 @@ def list_namesake_ids(name: str, gazetteer: Gazetteer) -> set[str]:
     return {person.id for person in owners}.union(get_spellings(gazetteer).ids_by_name_part.get(folded, ()))
 
 
+def count_stories(ids: Collection[str], gazetteer: Gazetteer, index: Index) -> dict[str, int]:
+    """Count the visible stories of these people in the whole index. That takes at most one request.
+
+    The result is by id, and begins with the person who has most. It leaves out those who have none.
+    """
+    if not ids:
+        return {}
+    tags = sorted(ids) + [old_id for old_id, id in gazetteer.merged.items() if id in ids]
+    query = any_of(Exact("celebrity", tag) for tag in tags) if len(tags) <= MAX_FILTERED_TAGS else Everything()
+    counts: Counter[str] = Counter()
+    for bucket in index.top_values(query, "celebrity", len(tags), deduplicated=False, among=tags):
+        counts[gazetteer.merged.get(bucket.value, bucket.value)] += bucket.stories
+    return {id: counts[id] for id in sorted(counts, key=lambda id: (-counts[id], id))}
+
+
 def rank_namesakes(name: str, gazetteer: Gazetteer, index: Index) -> Namesakes:
-    """Count the visible stories of `list_namesake_ids` in the whole index. That takes at most one request."""
+    """Rank the people of `list_namesake_ids` by `count_stories`."""
     word = remove_possessive(name)
     ids = list_namesake_ids(name, gazetteer)
     if not ids:
         return Namesakes(word)
-    tags = sorted(ids) + [old_id for old_id, id in gazetteer.merged.items() if id in ids]
-    tagged = any_of(Exact("celebrity", tag) for tag in tags)
-    counts: Counter[Person] = Counter()
-    for bucket in index.top_values(tagged, "celebrity", len(tags), deduplicated=False, among=tags):
-        counts[gazetteer.person(bucket.value)] += bucket.stories
-    ranking = tuple(sorted(counts, key=lambda person: (-counts[person], person.id)))
-    return Namesakes(word, gazetteer.find(word), ranking, tuple(counts[person] for person in ranking))
+    counts = count_stories(ids, gazetteer, index)
+    return Namesakes(word, gazetteer.find(word), tuple(map(gazetteer.person, counts)), tuple(counts.values()))
 
 
 def describe_alias(name: str, gazetteer: Gazetteer, index: Index) -> str:

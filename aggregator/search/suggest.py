@@ -1,19 +1,21 @@
 """Suggestions while a user types: celebrities, couples, groups, events and sites."""
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cached_property
-from heapq import heapify, heappop
+from itertools import islice
 from threading import Lock
 from typing import Literal
 
 from rapidfuzz.distance import OSA
 
+from aggregator.errors import IndexUnavailable
 from aggregator.people import Gazetteer
 from aggregator.people.facts import is_listed
 from aggregator.people.spelling.fold import fold_names, key, single_spaced
+from aggregator.search.names import CountStories
 
 LIMIT = 8  # suggestions, which fit on the screen of a phone
 MIN_TYPO_CHARS = 4  # a shorter text must have no typo
@@ -30,12 +32,15 @@ class Suggestion:
     """text: what is shown. value: the id of a person or a cluster, else the text to search for.
 
     alias: the name that begins as typed, if it is not the main one.
+    has_stories: whether stories are tagged with the person, with each of a couple, or with a member of a group. It is
+        true for events and sites, and null if the index cannot be asked.
     """
 
     kind: Literal["celebrity", "couple", "group", "event", "site"]
     text: str
     value: str
     alias: str = ""
+    has_stories: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +48,7 @@ class _Spelling:
     form: str
     suggestion: Suggestion
     fame: int
+    people: tuple[str, ...]
 
 
 class CurrentTopics:
@@ -53,8 +59,8 @@ class CurrentTopics:
     """
 
     def __init__(self, sites: Iterable[str] = (), events: Iterable[tuple[str, str]] = ()) -> None:
-        self._sites = [(Suggestion("site", site, site), key(site)) for site in sites]
-        self._events = [(Suggestion("event", text, id), f" {key(text)}") for id, text in events]
+        self._sites = [(Suggestion("site", site, site, has_stories=True), key(site)) for site in sites]
+        self._events = [(Suggestion("event", text, id, has_stories=True), f" {key(text)}") for id, text in events]
 
     def complete(self, prefix: str) -> tuple[list[Suggestion], list[Suggestion]]:
         """The events with a word for each typed prefix, and the sites that start with the text."""
@@ -64,47 +70,72 @@ class CurrentTopics:
 
 
 class Suggester:
-    """Suggests names. get_topics: gives the events and sites. It is called for each request, so it should cache."""
+    """Suggests names. get_topics: gives the events and sites. It is called for each request, so it should cache.
 
-    def __init__(self, gazetteer: Gazetteer, get_topics: Callable[[], CurrentTopics] = CurrentTopics) -> None:
+    count_stories: is called at most once for each request.
+    """
+
+    def __init__(
+        self,
+        gazetteer: Gazetteer,
+        get_topics: Callable[[], CurrentTopics] = CurrentTopics,
+        count_stories: CountStories | None = None,
+    ) -> None:
         self._gazetteer = gazetteer
         self._get_topics = get_topics
+        self._count_stories = count_stories
         self._lock = Lock()
 
     def suggest(self, typed: str, limit: int = LIMIT) -> tuple[Suggestion, ...]:
-        """Completions of the text, the best known first. If no name starts like it, names with one typo.
+        """Completions of the text. If no name starts like it, names with one typo.
 
-        People come first, then events, then sites. Events and sites each get a quarter of the list if there are enough.
+        People come first, by their number of stories and then by fame. A name that was typed in full is always among
+        them. Events and sites follow, and each get a quarter of the list if there are enough.
         """
         prefix = key(typed[:MAX_TYPED_CHARS])
         if not prefix:
             return ()
-        matches = self._best(self._with_prefix(prefix), limit)
-        if not matches and len(prefix) >= MIN_TYPO_CHARS:
-            matches = self._best(self._with_typo(prefix), limit)
+        spellings = self._best_spellings(self._with_prefix(prefix))
+        if len(prefix) >= MIN_TYPO_CHARS and not any(map(self._is_listed, spellings)):
+            spellings = self._best_spellings(self._with_typo(prefix))
         events, sites = self._get_topics().complete(prefix)
         reserved = limit // 4
-        people = list(matches.values())[: limit - min(len(events), reserved) - min(len(sites), reserved)]
+        people = self._choose(spellings, prefix, limit - min(len(events), reserved) - min(len(sites), reserved))
         return (*people, *events[: limit - len(people) - min(len(sites), reserved)], *sites)[:limit]
 
-    def _best(self, positions: Iterable[int], limit: int) -> dict[str, Suggestion]:
-        """The best spelling of each person, by value. Minors and private people are left out."""
-        ranked: dict[str, tuple[_Rank, Suggestion]] = {}
+    def _best_spellings(self, positions: Iterable[int]) -> list[_Spelling]:
+        """The best spelling of each person, the best known person first."""
+        ranked: dict[str, tuple[_Rank, _Spelling]] = {}
         for position in positions:
             start, spelling = self._starts[position]
             alias, value = spelling.suggestion.alias, spelling.suggestion.value
             rank = (-spelling.fame, start != spelling.form, bool(alias), len(spelling.form), spelling.form)
             if value not in ranked or rank < ranked[value][0]:
-                ranked[value] = rank, spelling.suggestion
-        queue = [(rank, value) for value, (rank, _) in ranked.items()]
-        heapify(queue)
-        today = datetime.now(UTC).date()
-        best: dict[str, Suggestion] = {}
-        while queue and len(best) < limit:
-            _, value = heappop(queue)
-            if is_listed(self._gazetteer, value, today):
-                best[value] = ranked[value][1]
-        return best
+                ranked[value] = rank, spelling
+        return [ranked[value][1] for value in sorted(ranked, key=lambda value: (ranked[value][0], value))]
+
+    def _choose(self, spellings: list[_Spelling], prefix: str, limit: int) -> list[Suggestion]:
+        """Those who have most stories, and those whose name is the prefix. Minors and private people are left out."""
+        counts = self._count(spellings)
+        ranked = sorted(spellings, key=lambda spelling: -_count_for(spelling, counts or {}))
+        typed_in_full_first = sorted(ranked, key=lambda spelling: spelling.form != prefix)
+        chosen = list(islice(filter(self._is_listed, typed_in_full_first), max(limit, 0)))
+        chosen.sort(key=ranked.index)
+        if counts is None:
+            return [spelling.suggestion for spelling in chosen]
+        return [replace(spelling.suggestion, has_stories=_count_for(spelling, counts) > 0) for spelling in chosen]
+
+    def _count(self, spellings: Iterable[_Spelling]) -> Mapping[str, int] | None:
+        """The people's numbers of stories. None if they are not known, because names are suggested in an outage too."""
+        if self._count_stories is None:
+            return None
+        try:
+            return self._count_stories({id for spelling in spellings for id in spelling.people})
+        except IndexUnavailable:
+            return None
+
+    def _is_listed(self, spelling: _Spelling) -> bool:
+        return is_listed(self._gazetteer, spelling.suggestion.value, datetime.now(UTC).date())
 
     def _with_prefix(self, prefix: str) -> Iterable[int]:
         """The positions of the spellings that have a word with this prefix."""
@@ -138,15 +169,24 @@ class Suggester:
         outlines = list(self._gazetteer.outlines.values())
         forms = iter(fold_names([name for outline in outlines for name in outline.names]))
         for outline in outlines:
-            name = outline.names[0]
+            name, ids = outline.names[0], (outline.slug,)
             for alias in outline.names:
                 suggestion = Suggestion("celebrity", name, outline.slug, "" if alias == name else alias)
-                yield _Spelling(single_spaced(next(forms)), suggestion, outline.fame)
+                yield _Spelling(single_spaced(next(forms)), suggestion, outline.fame, ids)
         for couple in self._gazetteer.couples:
-            yield _Spelling(key(couple.name), Suggestion("couple", couple.name, couple.name), GROUP_FAME)
+            yield _Spelling(key(couple.name), Suggestion("couple", couple.name, couple.name), GROUP_FAME, couple.people)
         for group in self._gazetteer.groups:
+            suggestion = Suggestion("group", group.name, group.name)
             for group_alias in group.aliases:
-                yield _Spelling(key(group_alias.text), Suggestion("group", group.name, group.name), GROUP_FAME)
+                yield _Spelling(key(group_alias.text), suggestion, GROUP_FAME, (group.id, *group.members))
+
+
+def _count_for(spelling: _Spelling, counts: Mapping[str, int]) -> int:
+    """The number of stories by which a name is ranked. Couples and groups have at most 1, to follow their members."""
+    if spelling.suggestion.kind == "celebrity":
+        return counts.get(spelling.suggestion.value, 0)
+    needs = all if spelling.suggestion.kind == "couple" else any
+    return int(needs(id in counts for id in spelling.people))
 
 
 def _word_offsets(form: str) -> Iterator[int]:

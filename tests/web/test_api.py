@@ -172,7 +172,7 @@ def test_suggest_completes_people_events_and_sites(client: TestClient) -> None:
     assert person["value"] == "tavian-brightwater"
     (event,) = get_json(client, "/suggest", q="baker odal")["suggestions"]
     headline = "Odalys Merrowick opens a bakery"
-    assert event == {"kind": "event", "text": headline, "value": make_full_story().id, "alias": ""}
+    assert event == {"kind": "event", "text": headline, "value": make_full_story().id, "alias": "", "has_stories": True}
     (site,) = get_json(client, "/suggest", q="quay")["suggestions"]
     assert site["kind"] == "site"
     assert site["value"] == "quaystreet"

@@ -1,17 +1,18 @@
 """Resolves names on the command line to people in the gazetteer."""
 
-from contextlib import closing
+from contextlib import AbstractContextManager, closing, nullcontext, suppress
 from functools import cached_property
 
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, UnknownPerson
-from aggregator.index import open_configured_index
+from aggregator.index import Index, open_configured_index
 from aggregator.model import Person
 from aggregator.people import load
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.spelling.fold import fold_names, key
 from aggregator.search.lookup import resolve_names
 from aggregator.search.namesakes import list_namesake_ids, offer_id
+from aggregator.search.offers import offer_names
 
 MAX_NAME_CHARS = 100  # of a name that is repeated in an error message
 MAX_PARTIAL_MATCHES = 20
@@ -92,16 +93,22 @@ class PersonLookup:
         return people[0]
 
     def similar_names(self, name: str) -> tuple[str, ...]:
-        """Names in the gazetteer that are spelled similarly, closest first."""
+        """Names in the gazetteer that begin like this one or are spelled similarly, those with stories first."""
+        with suppress(AggregatorError), self._open_existing_index() as index:
+            if index:
+                return offer_names(name, self.gazetteer, index, MAX_SUGGESTIONS)
         return self.gazetteer.nearest(name, MAX_SUGGESTIONS)
 
     def _offer_id(self, refusal: str, name: str) -> str:
-        """See `offer_id`. The list of people can be edited without an index, so none is created or required."""
-        folder = self._config.embedded_dir
-        if (folder and not folder.exists()) or not list_namesake_ids(name, self.gazetteer):
-            return refusal
-        try:
-            with closing(open_configured_index(self._config)) as index:
+        """See `offer_id`."""
+        if list_namesake_ids(name, self.gazetteer):
+            with suppress(AggregatorError), self._open_existing_index() as index:
                 return offer_id(refusal, name, self.gazetteer, index)
-        except AggregatorError:
-            return refusal
+        return refusal
+
+    def _open_existing_index(self) -> AbstractContextManager[Index | None]:
+        """The list of people can be edited without an index, so none is created or required."""
+        folder = self._config.embedded_dir
+        if folder and not folder.exists():
+            return nullcontext()
+        return closing(open_configured_index(self._config))

@@ -21,7 +21,8 @@ from aggregator.ranking.caveats import Caveats
 from aggregator.search import SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
 from aggregator.search.explanations import Reasons, explain_scores
-from aggregator.search.lookup import build_describer
+from aggregator.search.lookup import NEAREST, build_describer
+from aggregator.search.offers import offer_names
 from aggregator.search.sites import find_outlet_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -84,11 +85,9 @@ class SearchPrinter:
                 "that person is in the gazetteer, but in no matching story; "
                 "`aggregator stats` lists who is in the index"
             )
-        elif has_advice:
-            return
-        elif "site:" not in query and (similar := self.names.similar_names(query)):
-            yield f"celebrities with a similar name: {', '.join(similar)}; search with --celebrity NAME"
-        else:
+        elif not has_advice:
+            if "site:" not in query and (similar := offer_names(query, self.names.gazetteer, self.index, NEAREST)):
+                yield f"celebrities with a similar name: {', '.join(similar)}; search with --celebrity NAME"
             yield "try fewer words, a prefix such as divor*, or a fuzzy word such as kardashain~"
 
 

@@ -18,7 +18,7 @@ router = APIRouter()
 
 @dataclass(frozen=True, slots=True)
 class Suggestions:
-    """Completions for what somebody is typing: people (the best known first), then events, then sites."""
+    """Completions for what somebody is typing: people (those with stories first), then events, then sites."""
 
     suggestions: tuple[Suggestion, ...]
 

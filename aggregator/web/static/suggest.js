@@ -13,6 +13,18 @@
     site: `${prefix}/search?site=${encodeURIComponent(value)}`,
   })[kind] ?? `${prefix}/search?q=${encodeURIComponent(text)}`;
 
+  const collator = new Intl.Collator("en", { sensitivity: "base", ignorePunctuation: true });
+
+  // If somebody has stories, leave out those whose page would be empty. A name that was typed in full stays.
+  // So does a group, because its suggestion doesn't say which of its names was typed.
+  const withoutEmptyPages = (suggestions, typed) => {
+    if (!suggestions.some(({ kind, has_stories }) => kind === "celebrity" && has_stories)) return suggestions;
+    const isTyped = (name) => collator.compare(name, typed) === 0;
+    return suggestions.filter(
+      ({ kind, text, alias, has_stories }) => has_stories || kind === "group" || isTyped(text) || isTyped(alias),
+    );
+  };
+
   const createOption = (suggestion, number) => {
     const item = document.createElement("li"), kind = document.createElement("span");
     item.id = `suggestion-${number}`;
@@ -52,7 +64,7 @@
     try {
       const response = await fetch(`${prefix}/api/v1/suggest?q=${encodeURIComponent(typed)}`, { signal: request.signal });
       const suggestions = response.ok ? (await response.json()).suggestions : [];
-      if (document.activeElement === input) show(suggestions);
+      if (document.activeElement === input) show(withoutEmptyPages(suggestions, typed));
     } catch (error) {
       if (error.name !== "AbortError") show([]); // the box still searches
     }

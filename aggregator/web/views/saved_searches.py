@@ -6,6 +6,7 @@ from dataclasses import replace
 from aggregator.query.normalize import QUOTES
 from aggregator.query.parser import parse
 from aggregator.search import SearchResult
+from aggregator.search.one_word import pin_name
 from aggregator.service.context import AppContext
 from aggregator.web.requests.parameters import SearchParams
 
@@ -13,19 +14,33 @@ MAX_PINNED_WORDS = 30  # the query is parsed again for each
 
 
 def pin_filters(context: AppContext, params: SearchParams) -> SearchParams:
-    """Return the search with an id for each word of its filters whose person was guessed."""
-    celebrity = tuple(_guess_id(context, name) or name for name in params.celebrity)
-    about = tuple(_guess_id(context, name) or name for name in params.about)
-    return params.model_copy(update={"celebrity": celebrity, "about": about})
+    """Return the search with the people's ids in place of each name in its filters that was guessed."""
+    if not context.guesses_words:
+        return params
+
+    def pin(names: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(pinned for name in names for pinned in pin_name(name, context.gazetteer, context.index))
+
+    return params.model_copy(update={"celebrity": pin(params.celebrity), "about": pin(params.about)})
+
+
+def pin_words(query: str, result: SearchResult) -> str:
+    """Return the query with the name that the reader saw in place of a misspelt name, half a name or a hashtag."""
+    for chip in result.interpretation.names:
+        if chip.is_used and chip.meant:
+            query = _replace_name(query, chip.text, chip.meant)
+    return query
 
 
 def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_text: bool = True) -> str:
-    """Return the query with an id for each word in a field whose person was guessed for this result.
+    """Return the query with an id for each word in a field whose person was guessed, and with `pin_words`.
 
     The same word may also be excluded, or be plain text. Only the parser can tell, so it is asked about each place.
 
     keeps_text: a word that is no alias stays beside the id, because it also finds the stories that only print it.
     """
+    if context.guesses_words:  # otherwise the search is stored already, under the words that it has
+        query = pin_words(query, result)
     if not result.guesses:
         return query
     query = query.translate(QUOTES)
@@ -52,6 +67,8 @@ def _list_wanted_names(context: AppContext, query: str) -> list[str]:
     return names
 
 
-def _guess_id(context: AppContext, name: str) -> str:
-    meaning = context.interpret_word(name)
-    return meaning.guess if meaning else ""
+def _replace_name(query: str, typed: str, name: str) -> str:
+    """Replace the typed words, whatever stands between them. Phrases and fields stay, and the name doesn't grow."""
+    words = r"[\W_]+".join(map(re.escape, typed.split()))
+    pattern = rf'"[^"]*"|\w:[#@]?\w+|(?P<typed>(?<!\w)[#@]?(?:{re.escape(name)}|{words})(?!\w))'
+    return re.sub(pattern, lambda match: name if match["typed"] else match[0], query.translate(QUOTES))

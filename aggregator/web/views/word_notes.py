@@ -14,8 +14,8 @@ MAX_HEADER_CHARS = 2_500  # by default, nginx refuses a response whose headers e
 
 
 def list_word_notes(context: AppContext, names: Iterable[str]) -> list[str]:
-    """Return a note for each word that was taken for a person with a longer name."""
-    meanings = map(context.interpret_word, dict.fromkeys(names))
+    """Return a note for each word that was taken for a person with a longer name, and for each pair of names."""
+    meanings = (context.interpret_pair(name) or context.interpret_word(name) for name in dict.fromkeys(names))
     return [meaning.note for meaning in meanings if meaning]
 
 
