@@ -132,7 +132,7 @@ def test_a_person_page_shows_only_headlines_that_name_the_person(index: Index) -
 
 def test_a_person_page_shows_no_headline_twice(index: Index) -> None:
     page = get_page(make_client(make_app(index)), f"/celebrities/{ODALYS.id}")
-    headlines = [get_text(heading) for heading in page.cssselect("h3, .related li > a")]
+    headlines = [get_text(heading) for heading in page.cssselect("article h2, article h3")]
     assert len(headlines) == len(set(headlines)) == 4
 
 

@@ -141,9 +141,9 @@ def test_a_filter_finds_the_same_stories_everywhere(interfaces):
         assert found == dict.fromkeys(found, expected), name
 
 
-def test_the_page_has_a_chip_that_removes_each_filter(client):
+def test_the_page_has_a_chip_or_a_menu_that_removes_each_filter(client):
     for name, value, _ in EXAMPLES:
         if name in FILTERS:
             page = get_page(client, f"/search?{name}={value}")
-            links = page.xpath("//ul[@aria-label='Filters of this search']//a/@href")
+            links = page.xpath("//ul[@class='chips']//a/@href | //details[@class='more set']//li[1]/a/@href")
             assert [link.removesuffix("?sort=relevance") for link in links] == ["/search"], name

@@ -238,7 +238,7 @@ def test_every_link_that_stores_a_search_keeps_to_the_person_shown(client, query
     feeds = page.xpath("//@href[starts-with(., '/feeds/search') and contains(., '?')]")
     (followed,) = page.xpath("//@value[contains(., 'q=') and not(starts-with(., '/'))]")
     watch = page.xpath("//@href[starts-with(., '/watches/new?')]")[0]
-    assert len(feeds) == 5
+    assert len(feeds) == 4
     for link in (*feeds, "?" + followed[followed.index("q=") :], watch):
         assert [query.format("zelda-tarnwick")] in parse_qs(urlsplit(link).query).values()
 

@@ -50,10 +50,13 @@ class KeyboardUser:
     snapshots: list[tuple[str, str]] = field(default_factory=list)
 
     def press(self, role: Any, name: str) -> None:
-        """On a phone, a signed-in user finds the navigation in the menu."""
+        """On a phone, a signed-in user finds the navigation in the menu. Other menus are opened if needed."""
         control, menu = self.page.get_by_role(role, name=name).first, self.page.locator("button.menu")
         if not control.count() and menu.is_visible():
             menu.press("Enter")
+        if not control.count() and self.page.locator(".more", has_text=name).count():
+            self.page.keyboard.press("Escape")
+            self.page.locator(".more", has_text=name).first.locator("summary").press("Enter")
         self.activate(control)
 
     def activate(self, control: Locator) -> None:

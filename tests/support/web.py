@@ -164,5 +164,19 @@ def list_titles(result: Any) -> list[str]:
 
 
 def list_headlines(page: html.HtmlElement) -> list[str]:
-    """Return the headlines of the events on a page."""
-    return [get_text(heading) for heading in page.cssselect("article.event h2, article.event h3")]
+    """Return the headlines of the full cards on a page."""
+    return [get_text(heading) for heading in page.cssselect(".card:not(.brief) > h2, .card:not(.brief) > h3")]
+
+
+def list_sources(element: html.HtmlElement) -> list[str]:
+    """Return each line of sources as a sighted reader sees it."""
+    texts = [
+        line.xpath(".//text()[not(parent::*[@class='visually-hidden'])]") for line in element.cssselect(".sources > p")
+    ]
+    return [" ".join("".join(parts).split()) for parts in texts]
+
+
+def list_menu(page: html.HtmlElement, name: str) -> dict[str, str]:
+    """Return the links of the menu, or of its group, that has this name. Each text has its URL."""
+    links = page.xpath("//details[summary=$name]//a | //details//ul[@aria-label=$name]//a", name=name)
+    return {get_text(link): link.get("href") for link in links}

@@ -25,8 +25,8 @@ def test_times_are_in_the_readers_zone_or_else_in_that_of_the_site(
         expect(page.locator("article time").first).to_have_text("10 hours ago")
         expect(page.locator("article time").first).to_have_attribute("title", exact)
         page.goto(f"{server_url}/clusters/{make_full_story().id}")
-        expect(page.locator(".timeline time").first).to_have_text(clock)
-        expect(page.locator("#timeline")).to_have_text(f"Timeline {exact.split()[-1]}")
+        expect(page.locator(".rail .sources time").first).to_have_text(clock)
+        expect(page.locator("#timeline")).to_contain_text(f"newest first, {exact.split()[-1]}")
 
 
 def test_the_signed_in_header_takes_one_line_on_a_phone(chromium: Browser, index: Index) -> None:

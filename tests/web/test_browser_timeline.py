@@ -15,6 +15,7 @@ def test_a_reader_reaches_an_article_of_a_past_month(chromium, index, viewport):
         page.route(article, lambda route: route.fulfill(content_type="text/html", body="<h1>The article</h1>"))
         store(index, [*make_event("2025-03-14", DIVORCE, url=article), *make_event("2025-11-01", TOUR, 3)])
         page.goto(f"{url}/celebrities/odalys-merrowick")
+        page.locator("summary", has_text="Any time").click()
         page.get_by_role("link", name="2025", exact=True).click()
         expect(page.locator(".chronology h4")).to_have_text([DIVORCE, TOUR])
         assert page.evaluate("document.documentElement.scrollWidth") == viewport["width"]

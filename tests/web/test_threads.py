@@ -25,13 +25,13 @@ def test_the_page_lists_the_turning_points_with_credited_headlines(client, threa
     page = get_page(client, f"/threads/{threads['divorce0']}")
     assert get_text(page.cssselect("h1")[0]) == DIVORCE[0][1]
     assert "Headline by tattle" in get_text(page)
-    points = page.cssselect("ol.timeline > li")
+    points = page.cssselect(".rail > article")
     assert [get_text(point.cssselect("h3")[0]) for point in (points[0], points[-1])] == [DIVORCE[5][1], DIVORCE[0][1]]
-    assert [link.get("href") for link in points[0].cssselect(".byline a, h3 a")[:2]] == [
-        "/stories/divorce5",
+    assert [link.get("href") for link in points[0].cssselect("a")] == [
         "https://news.example/divorce5",
+        "/stories/divorce5",
     ]
-    assert len(page.cssselect("details.collapsed li")) == 1
+    assert len(page.cssselect(".rail details article")) == 1
     assert page.cssselect("svg.bars rect")
     assert not page.cssselect("#corrections")
     assert get_page(client, "/clusters/divorce0").cssselect(f"a[href='/threads/{threads['divorce0']}']")
@@ -66,7 +66,7 @@ def test_a_reader_follows_and_mutes_a_thread(client, threads):
         assert client.post("/reader", data={button.get("name"): button.get("value")}).status_code == 303
 
     assert list_headlines(get_page(client, "/")) == [DIVORCE[5][1]]
-    press("Follow on the front page")
+    press("On the front page")
     assert get_page(client, "/").cssselect(f"aside a[href='{path}']")
     press("Mute this story")
     assert list_headlines(get_page(client, "/")) == []

@@ -121,7 +121,7 @@ def timeline_rows(detail: ClusterDetail) -> tuple[TimelineRow, ...]:
 def timelines_by_language(detail: ClusterDetail, first: str | None) -> list[tuple[str, list[TimelineRow]]]:
     """The name of each language with its part of the timeline. first: the code of the language to start with.
 
-    A story whose language is unknown is listed with the first.
+    A story whose language is unknown is listed with the first. Only programs of earlier releases ask.
     """
     rows: dict[str | None, list[TimelineRow]] = {first: []}
     for row in timeline_rows(detail):
@@ -137,6 +137,13 @@ def shown_evidence(detail: ClusterDetail) -> list[EvidenceGroup]:
         if quotes:
             groups.append(EvidenceGroup(quotes[0], tuple(quotes[1:])))
     return groups
+
+
+def list_further_quotes(detail: ClusterDetail) -> list[QuotedEvidence]:
+    """The quotations whose stories are not in the timeline, newest first: it was cut, or their outlet is hidden."""
+    listed = {story.id for story in detail.stories}
+    quotes = [quote for group in shown_evidence(detail) for quote in (group.citation, *group.repeats)]
+    return sorted((quote for quote in quotes if quote.story not in listed), key=lambda quote: quote.at, reverse=True)
 
 
 def story_summaries(context: AppContext, detail: ClusterDetail) -> dict[str, str]:

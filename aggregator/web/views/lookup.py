@@ -8,6 +8,7 @@ from aggregator.errors import AggregatorError
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.index import Hit, IndexResponse, Search
 from aggregator.index.base import FacetField
+from aggregator.model import Story
 from aggregator.query.keywords import FACET_HEADINGS
 from aggregator.query.nodes import Exact, Node, Or, wanted_values
 from aggregator.search import SearchRequest, SearchResult
@@ -38,9 +39,19 @@ class ResourceNotFound(AggregatorError):
 
 def load_story(context: AppContext, key: str) -> StoryDetail:
     """The story with this id. Raises ResourceNotFound."""
+    return describe_story(context, get_visible_story(context, key))
+
+
+def get_visible_story(context: AppContext, key: str) -> Story:
+    """Return the stored story with this id, unless it is hidden. Raises ResourceNotFound."""
     (story,) = context.index.get([key])
     if story is None or story.is_hidden:
         raise ResourceNotFound(f"There is no story {key!r}; it may have been taken down")
+    return story
+
+
+def describe_story(context: AppContext, story: Story) -> StoryDetail:
+    """Return a story with its duplicates."""
     query = Exact("duplicate_of", story.id)
     duplicates = context.index.search(Search(query, "newest", MAX_DUPLICATES, deduplicated=False))
     return serialize_story(story, tuple(map(serialize_hit, duplicates.hits)), with_texts=context.config.web_full_text)

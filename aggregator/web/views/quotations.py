@@ -10,6 +10,7 @@ from aggregator.index import Search
 from aggregator.model import EVIDENCE_HEADINGS, Citation, EvidenceLabel, Story
 from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.ranking.caveat_reading import MAX_DENIALS
+from aggregator.ranking.caveats import Caveat
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
@@ -64,6 +65,11 @@ def starts_alike(sentence: str, excerpt: str) -> bool:
     """Whether an excerpt, which may be cut short, starts like a sentence."""
     start = excerpt.removesuffix(" …")[:COMPARED_CHARS]
     return sentence.startswith(start) or excerpt.startswith(sentence)
+
+
+def is_label_of(quote: Caveat, excerpt: str) -> bool:
+    """Whether an excerpt has the whole sentence of a story's own label, which then needn't be quoted once more."""
+    return quote.is_own and quote.is_sourcing and clean_sentence(quote.text) in excerpt
 
 
 def quote_citation(context: AppContext, citation: Citation) -> QuotedEvidence:

@@ -44,7 +44,7 @@ def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_t
     if not result.guesses:
         return query
     query = query.translate(QUOTES)
-    names = _list_wanted_names(context, query)
+    names = list_wanted_names(context, query)
 
     def pin(match: re.Match[str]) -> str:
         typed, word = match[0], match["word"]
@@ -53,7 +53,7 @@ def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_t
         if keeps_text and not context.gazetteer.lookup_ids(word):
             pinned = f"({typed.strip()} OR {pinned.strip()})"  # a group must follow its colon without a space
         changed = query[: match.start()] + pinned + query[match.end() :]
-        asks_for_person = _list_wanted_names(context, changed).count(id) > names.count(id)
+        asks_for_person = list_wanted_names(context, changed).count(id) > names.count(id)
         return pinned if asks_for_person else typed
 
     words = "|".join(map(re.escape, sorted(result.guesses, key=len, reverse=True)))
@@ -61,7 +61,19 @@ def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_t
     return re.sub(value, pin, query, count=MAX_PINNED_WORDS)
 
 
-def _list_wanted_names(context: AppContext, query: str) -> list[str]:
+def build_watch_query(context: AppContext, params: SearchParams, result: SearchResult) -> str:
+    """The search as a query for a watch. Misspelt names are corrected, because a watch doesn't guess."""
+    phrase = result.interpretation.phrase
+    words = f'"{phrase}"' if " " in phrase else params.q  # one word keeps its synonyms
+    for chip in result.interpretation.names:
+        if chip.is_used and chip.meant:
+            words = re.sub(re.escape(chip.text), chip.meant, words, flags=re.IGNORECASE)
+    words = pin_fields(context, words, result, keeps_text=False)  # a watch would refuse the word
+    return params.model_copy(update={"q": words}).query
+
+
+def list_wanted_names(context: AppContext, query: str) -> list[str]:
+    """Return the names in the fields of a query that ask for a person."""
     names: list[str] = []
     parse(query, replace(context.query_lookup, interpret_word=names.append))
     return names

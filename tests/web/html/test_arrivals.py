@@ -93,6 +93,4 @@ def test_the_number_of_new_events_is_that_of_the_list_which_it_opens(index: Inde
 
 def test_the_news_of_followed_people_has_what_was_found_late(index: Index) -> None:
     client = come_back(index, make_arrival("oars", -0.5, 1), make_arrival("rope", -3, -2), follows=f"+{ODALYS.id}")
-    assert [get_text(link) for link in get_page(client, "/").cssselect(".yours li > a")] == [
-        "Odalys Merrowick buys oars"
-    ]
+    assert [get_text(link) for link in get_page(client, "/").cssselect(".yours h3 a")] == ["Odalys Merrowick buys oars"]

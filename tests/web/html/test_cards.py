@@ -9,13 +9,13 @@ import pytest
 from starlette.testclient import TestClient
 
 from aggregator.index import Hit, Index
-from aggregator.model import Story, TaggedPerson
+from aggregator.model import Evidence, Story, TaggedPerson
 from aggregator.web.views.cards import MAX_SUMMARY_CANDIDATES, story_cards
 from aggregator.web.views.schemas import EventSize, HighlightedText
 from aggregator.web.views.serializers import serialize_hit
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.stories import make_story
-from tests.support.web import get_page, get_text, make_app, make_client
+from tests.support.web import get_page, get_text, list_menu, list_sources, make_app, make_client
 
 LISTS = ("/", "/?since=monday", "/search?q=harbour", f"/celebrities/{ODALYS.id}")
 
@@ -41,50 +41,68 @@ def load(index: Index, *stories: Story) -> TestClient:
 def test_each_time_is_that_of_the_article_beside_it(index: Index, path: str) -> None:
     (card,) = get_page(load(index, NEWS, DETAIL), path).cssselect("article")
     assert card.cssselect("h2 a, h3 a")[0].get("href") == NEWS.url
-    assert get_text(card.cssselect(".byline")[0]).startswith("quay, 8 hours ago Latest: port, 1 hour ago")
-    assert card.xpath(".//a[text()='port']/@href") == [DETAIL.url]
+    assert list_sources(card) == ["quay, 8 hours ago 2 outlets"]
+    assert card.xpath(".//details//a[.='Newest: port, 1 hour ago']/@href") == [DETAIL.url]
 
 
 def test_a_line_has_the_time_of_its_headline_too(index: Index) -> None:
     client = load(index, NEWS, DETAIL)
     client.post("/reader", data={"follows": f"+{ODALYS.id}"})
-    (line,) = get_page(client, "/").cssselect(".yours .count")
-    assert get_text(line).startswith("quay, 8 hours ago · Latest: port, 1 hour ago · Details")
+    (line,) = get_page(client, "/").cssselect(".yours article")
+    assert list_sources(line) == ["quay, 8 hours ago 2 outlets Newest: port, 1 hour ago"]
 
 
 def test_a_hidden_outlet_lends_the_card_neither_its_time_nor_a_later_story(index: Index) -> None:
     client = load(index, NEWS, DETAIL)
     client.post("/reader", data={"hidden": "+port"})
-    assert get_text(get_page(client, "/").cssselect(".byline")[0]).startswith("quay, 8 hours ago Details")
+    (card,) = get_page(client, "/").cssselect("article")
+    assert list_sources(card) == ["quay, 8 hours ago 2 outlets"]
+    assert "port" not in get_text(card)
 
 
 def test_a_copy_is_no_later_story(index: Index) -> None:
     copy = make_report("port", NEWS.title, 7, duplicate_of=NEWS.id, duplicate_kind="copy")
-    byline = get_page(load(index, NEWS, copy), "/").cssselect(".byline")[0]
-    assert get_text(byline).startswith("quay, 8 hours ago Also: port Details")
+    (card,) = get_page(load(index, NEWS, copy), "/").cssselect("article")
+    assert "Newest" not in get_text(card)
 
 
 @pytest.mark.parametrize("path", [*LISTS, "/digests/2026-11-20"])
 def test_a_card_has_one_link_to_our_own_page(index: Index, path: str) -> None:
     (card,) = get_page(load(index, NEWS, DETAIL), path).cssselect("article")
-    links = card.cssselect("a[href^='/clusters/'], a[href^='/stories/'], a[href^='/threads/']")
-    assert [(link.text, link.get("href")) for link in links] == [("Details", "/clusters/quay")]
+    assert [(link.text, link.get("href")) for link in card.cssselect(".sources > p a")] == [
+        ("2 outlets", "/clusters/quay")
+    ]
+
+
+@pytest.mark.parametrize("path", LISTS)
+def test_with_one_story_the_time_leads_to_our_own_page(index: Index, path: str) -> None:
+    (time,) = get_page(load(index, NEWS), path).cssselect(".sources > p a[href='/stories/quay'] > time")
+    assert time.text == "8 hours ago"
+
+
+def test_a_time_has_no_microseconds(index: Index) -> None:
+    page = get_page(load(index, make_report("quay", NEWS.title, 0.123456789)), "/stories/quay")
+    assert set(page.xpath("//time/@datetime")) == {"2026-11-20T12:07:24+00:00"}
+
+
+@pytest.mark.parametrize("path", LISTS)
+def test_a_labels_sentence_is_not_quoted_beneath_an_excerpt_that_has_it(index: Index, path: str) -> None:
+    sentence = "The singer has bought the old bakery on the quay and will open it in May, an insider told us."
+    story = replace(NEWS, body=sentence, evidence=Evidence("unnamed_source", sentence))
+    (card,) = get_page(load(index, story), path).cssselect("article")
+    assert [get_text(text) for text in card.cssselect(".excerpt, .evidence")] == [sentence]
+    assert list_sources(card) == ["Unnamed source quay, 8 hours ago"]
 
 
 def test_the_page_of_a_story_has_what_its_card_leaves_out(index: Index) -> None:
     page = get_page(load(index, NEWS), "/stories/quay")
-    assert page.xpath("//a[text()='Related stories']/@href") == ["/threads/bread"]
-    assert page.xpath("//a[text()='Subscribe to the feed']/@href") == ["/feeds/search.atom?q=cluster%3Aquay"]
-
-
-def test_a_search_does_not_say_that_the_other_outlets_match(index: Index) -> None:
-    byline = get_page(load(index, NEWS, DETAIL), '/search?q="in+the+harbour"').cssselect(".byline")[0]
-    assert "1 other outlet covers this event" in get_text(byline)
+    assert page.xpath("//aside//a[starts-with(@href, '/threads/')]/@href") == ["/threads/bread"]
+    assert list_menu(page, "Alert me")["Atom"] == "/feeds/search.atom?q=cluster%3Aquay"
 
 
 def test_only_its_own_page_says_that_a_story_has_no_text_and_it_blames_nobody(index: Index) -> None:
     client = load(index, make_report("quay", NEWS.title, 0, kind="headline"))
-    assert not get_page(client, "/").cssselect(".marks")
+    assert not get_page(client, "/").cssselect(".flag")
     text = get_text(get_page(client, "/stories/quay"))
     assert "We could not get this story’s text from its page." in text
     assert "block" not in text

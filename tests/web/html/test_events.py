@@ -12,7 +12,7 @@ from aggregator.model import Evidence, Mention, Story
 from aggregator.web.views.languages import accepted_languages
 from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
 from tests.support.stories import make_named_person
-from tests.support.web import NOW, get_page, get_text, list_headlines, make_app, make_client
+from tests.support.web import NOW, get_page, get_text, list_headlines, list_menu, make_app, make_client
 
 HOUR = timedelta(hours=1)
 TITLE = "Odalys Merrowick opens a bakery in the harbour"
@@ -41,7 +41,7 @@ def test_a_thread_has_two_cards_at_most_and_links_to_its_other_events(index: Ind
     client = make_client_with(index, *trial)
     page = get_page(client, "/")
     assert list_headlines(page) == [trial[0].title, trial[1].title]
-    links = page.cssselect(".related li > a")
+    links = page.cssselect(".rail h3 a, .rail > a")
     assert [get_text(link) for link in links] == [*(story.title for story in trial[2:5]), "2 more events in this story"]
     assert links[-1].get("href") == "/threads/t1"
     assert get_page(client, f"/clusters/{trial[0].id}").cssselect("a[href='/threads/t1']")
@@ -92,8 +92,8 @@ def test_a_search_result_shows_the_matched_passage_unless_that_is_only_a_name(in
 @pytest.mark.parametrize(("label", "word"), [("reportedly", "Reportedly"), ("denial", "Denial")])
 def test_a_headlines_label_is_a_word_in_the_line_of_sources(index: Index, path: str, label: Any, word: str) -> None:
     story = make_event_story("quay", body=SENTENCE, evidence=Evidence(label, TITLE, "title"))
-    (card,) = get_page(make_client_with(index, story), path).cssselect("article.event")
-    assert get_text(card.cssselect(".byline")[0]).startswith(f"{word} · quay")
+    (card,) = get_page(make_client_with(index, story), path).cssselect("article.card:not(.brief)")
+    assert get_text(card.cssselect(".sources > p")[0]).startswith(f"{word} quay")
     assert not card.cssselect(".evidence")
 
 
@@ -101,14 +101,19 @@ def test_a_headlines_label_is_a_word_in_the_line_of_sources(index: Index, path: 
 def test_a_byline_leads_to_the_authors_stories(index: Index, author: str) -> None:
     story = make_event_story("quay", authors=(author,))
     client = make_client_with(index, story, make_event_story("port", "A boat is sold", authors=("Al Quorn",)))
-    (link,) = get_page(client, f"/stories/{story.id}").cssselect(".heading .byline a")
-    assert [get_text(title) for title in get_page(client, link.get("href")).cssselect(".event h2")] == [TITLE]
+    (link,) = get_page(client, f"/stories/{story.id}").cssselect(".opener .sources a")
+    assert [get_text(title) for title in get_page(client, link.get("href")).cssselect(".card h2")] == [TITLE]
 
 
 def test_the_filters_of_a_search_begin_with_time_and_outlets(index: Index) -> None:
     stories = make_event_story("quay", f"{TITLE}, and is sued"), make_event_story("port", f"{TITLE} amid a feud")
     page = get_page(make_client_with(index, *stories), "/search?q=bakery")
-    assert [get_text(heading) for heading in page.cssselect("#filters h2")][:3] == ["Time", "Outlets", "Topics"]
+    assert [get_text(heading) for heading in page.cssselect("#filters summary")][:3] == [
+        "Any time",
+        "All outlets",
+        "More",
+    ]
+    assert list_menu(page, "Topics")
 
 
 def test_followed_people_come_first_since_the_last_visit(index: Index) -> None:
@@ -126,7 +131,7 @@ def test_followed_people_come_first_since_the_last_visit(index: Index) -> None:
             client.get(
                 "/", headers={"cookie": make_cookie_header(f"0-{int((NOW.now - hours_away * HOUR).timestamp())}")}
             )
-        return [get_text(link) for link in get_page(client, "/").cssselect(".yours li > a")]
+        return [get_text(link) for link in get_page(client, "/").cssselect(".yours h3 a")]
 
     def make_cookie_header(visit: str) -> str:
         return f"reader={client.cookies['reader']}; visit={visit}"
@@ -137,18 +142,15 @@ def test_followed_people_come_first_since_the_last_visit(index: Index) -> None:
     assert client.get("/", headers={"cookie": make_cookie_header("9999999999-x")}).status_code == 200
 
 
-def test_an_event_has_its_headline_in_the_readers_language_and_its_stories_by_language(index: Index) -> None:
+def test_an_event_has_its_headline_in_the_readers_language_and_one_list_for_all_languages(index: Index) -> None:
     lead = make_event_story("quay")
     french = make_event_story("quai", FRENCH, 2, language="fr", cluster=lead.id)
     client = make_client_with(index, lead, make_event_story("port", hours=1, cluster=lead.id), french)
-    for header, title, languages in (
-        ("de,fr-CH;q=0.9,en;q=0.8", FRENCH, ["French 1 story", "English 2 stories"]),
-        ("de", TITLE, ["English 2 stories", "French 1 story"]),
-    ):
+    for header, title, others in (("de,fr-CH;q=0.9,en;q=0.8", FRENCH, [TITLE, TITLE]), ("de", TITLE, [FRENCH, TITLE])):
         client.headers["accept-language"] = header
         page = get_page(client, f"/clusters/{lead.id}")
         assert get_text(page.cssselect("h1")[0]) == title
-        assert [get_text(heading) for heading in page.cssselect("h3.language")] == languages
+        assert [get_text(heading) for heading in page.cssselect(".rail h3")] == others
         assert list_headlines(get_page(client, "/")) == [title]
     assert "Accept-Language" in client.get("/").headers["vary"]
 

@@ -45,20 +45,19 @@ def client(index: Index) -> TestClient:
     return make_client(make_app(index))
 
 
-def test_an_event_lists_the_evidence_of_each_outlet_in_time_order(client: TestClient) -> None:
+def test_an_event_has_the_evidence_of_each_outlet_beneath_its_story_newest_first(client: TestClient) -> None:
     page = get_page(client, f"/clusters/{RUMOUR_STORY.id}")
-    assert list_quotations(page) == [QUOTED_RUMOUR, QUOTED_DENIAL]
-    assert [link.get("href") for link in page.cssselect(".evidence a")] == [RUMOUR_STORY.url, DENIAL_STORY.url]
-    assert list_quotations(page, ".denial") == [QUOTED_DENIAL]
+    assert list_quotations(page, ".rail .evidence") == [QUOTED_DENIAL, QUOTED_RUMOUR]
+    assert [link.get("href") for link in page.cssselect(".rail .evidence a")] == [DENIAL_STORY.url, RUMOUR_STORY.url]
+    assert list_quotations(page, ".rail .denial") == [QUOTED_DENIAL]
 
 
-def test_repeats_are_collapsed_and_the_latest_denial_heads_a_long_list(index: Index) -> None:
+def test_the_latest_denial_stands_beneath_the_headline_of_an_event(index: Index) -> None:
     repeat = make_evidence_story("echo", 1, Claim("rumour", "insider"), Evidence("unnamed_source", RUMOUR))
     add_event(index, RUMOUR_STORY, repeat, ON_RECORD, DENIAL_STORY)
     page = get_page(make_client(make_app(index)), f"/clusters/{RUMOUR_STORY.id}")
-    assert [outlet for *_, outlet in list_quotations(page, ".quotes > li > .evidence")] == ["tattle", "quay", "gab"]
-    assert get_text(page.cssselect(".quotes summary")[0]) == "Repeated by echo"
-    assert list_quotations(page, ".heading .evidence") == [QUOTED_DENIAL]
+    assert [outlet for *_, outlet in list_quotations(page, ".rail .evidence")] == ["gab", "quay", "echo", "tattle"]
+    assert list_quotations(page, ".opener .evidence") == [QUOTED_DENIAL]
 
 
 @pytest.mark.parametrize("path", ["/", DIGEST_PATH, "/search?q=bakery", "/celebrities/odalys-merrowick"])
@@ -71,8 +70,10 @@ def test_a_list_of_every_story_shows_the_evidence_of_each(client: TestClient) ->
 
 
 def test_a_story_shows_its_own_evidence_and_a_denial_from_its_event(client: TestClient) -> None:
-    assert list_quotations(get_page(client, f"/stories/{RUMOUR_STORY.id}")) == [QUOTED_RUMOUR, QUOTED_DENIAL]
-    assert list_quotations(get_page(client, f"/stories/{DENIAL_STORY.id}")) == [QUOTED_DENIAL]
+    rumour, denial = (get_page(client, f"/stories/{story.id}") for story in (RUMOUR_STORY, DENIAL_STORY))
+    assert list_quotations(rumour, ".opener .evidence") == [QUOTED_RUMOUR, QUOTED_DENIAL]
+    assert list_quotations(denial, ".opener .evidence") == [QUOTED_DENIAL]
+    assert list_quotations(denial, ".card .evidence") == [QUOTED_DENIAL]  # beneath the rumour's card
 
 
 def test_no_page_or_feed_gives_a_verdict(index: Index) -> None:
@@ -158,10 +159,10 @@ def test_the_front_page_filters_by_the_label_that_it_shows(client: TestClient) -
 
 
 def test_a_search_counts_labels_and_filters_by_them(client: TestClient) -> None:
-    facet = get_page(client, "/search?q=bakery&stories=true").xpath("//ul[@aria-labelledby='by-claim']//a")
+    facet = get_page(client, "/search?q=bakery&stories=true").xpath("//ul[@aria-label='Labels']//a")
     assert [get_text(link) for link in facet] == ["Denial reported 1", "Unnamed source or reportedly 1"]
     filtered = get_page(client, facet[1].get("href"))
-    assert list_quotations(filtered) == [QUOTED_RUMOUR]
+    assert list_headlines(filtered) == [RUMOUR_STORY.title]
     assert get_text(filtered.cssselect(".chips a")[0]) == "label Unnamed source or reportedly × (remove)"
     assert filtered.cssselect("a[href='/watches/new?query=bakery+is%3Arumour']")
 

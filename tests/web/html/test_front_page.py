@@ -21,7 +21,9 @@ def make_report(site: str, event: str = "quay", title: str = TITLE, minutes: int
     id = fields.pop("id", site)
     defaults = {"url": f"https://{site}.example/{id}", "people": (ODALYS,), "language": "en"}
     published = NOON + timedelta(minutes=minutes)
-    return make_story(id, title, site=site, cluster=event, published=published, **(defaults | fields))
+    return make_story(
+        id, title, site=site, cluster=event, published=published, first_seen=published, **(defaults | fields)
+    )
 
 
 def make_top_events() -> list[Story]:
@@ -49,7 +51,7 @@ def list_links(client: TestClient, selector: str) -> list[tuple[str, str]]:
     return [(get_text(link), link.get("href")) for link in get_page(client, "/").cssselect(selector)]
 
 
-def test_a_card_links_to_the_latest_story_of_each_other_outlet_that_still_stands(index: Index) -> None:
+def test_the_menu_of_a_card_links_to_the_newest_story_that_still_stands(index: Index) -> None:
     teaser = "Guess who opens a bakery?"
     client = load(
         index,
@@ -59,12 +61,9 @@ def test_a_card_links_to_the_latest_story_of_each_other_outlet_that_still_stands
         make_report("port", title=teaser, minutes=3, id="update"),
         make_report("dock", title=teaser, minutes=4, notices=(Notice("retraction", "We retract this."),)),
     )
-    assert list_links(client, ".outlets a") == [
-        ("port", "https://port.example/update"),
-        ("pier", "https://pier.example/pier"),
-    ]
+    assert [url for _, url in list_links(client, ".panel a[data-event]")] == ["https://port.example/update"]
     client.post("/reader", data={"hidden": "+port"})
-    assert [name for name, _ in list_links(client, ".outlets a")] == ["pier"]
+    assert [url for _, url in list_links(client, ".panel a[data-event]")] == ["https://pier.example/pier"]
 
 
 def test_two_sites_of_one_outlet_are_not_two_outlets(index: Index) -> None:
@@ -72,21 +71,19 @@ def test_two_sites_of_one_outlet_are_not_two_outlets(index: Index) -> None:
         index, make_report("quay", url="https://www.bbc.com/a"), make_report("port", url="https://www.bbc.co.uk/b")
     )
     assert get_text(get_page(client, "/").cssselect(".outlet")[0]) == "BBC"
-    assert not list_links(client, ".outlets a")
+    assert get_page(client, "/").cssselect(".ours")[0].text == "2 stories"
 
 
-def test_of_many_outlets_a_card_names_four_and_counts_the_rest(index: Index) -> None:
+def test_a_card_counts_its_outlets(index: Index) -> None:
     client = load(index, make_report("quay"), *(make_report(f"site{n}", minutes=n) for n in range(1, 12)))
-    (others,) = get_page(client, "/").cssselect(".outlets")
-    assert len(others.cssselect("a")) == 4
-    assert get_text(others).endswith("site4 and 7 more")
+    assert [link.text for link in get_page(client, "/").cssselect(".ours")] == ["12 outlets"]
 
 
 def test_a_line_has_its_outlets_and_the_denial_of_its_headline(index: Index) -> None:
     denial = Evidence("denial", "Odalys Merrowick denied that she opens a bakery.", "body")
     answer = make_report("port", title="Guess who opens no bakery?", minutes=5, evidence=denial)
     client = load(index, *make_top_events(), make_report("quay"), answer)
-    (line,) = get_page(client, "/").cssselect(".rest li")
+    (line,) = get_page(client, "/").cssselect(".rest article")
     assert [link.get("href") for link in line.cssselect("a")][:3] == [
         "https://quay.example/quay",
         answer.url,
@@ -98,7 +95,7 @@ def test_a_line_has_its_outlets_and_the_denial_of_its_headline(index: Index) -> 
 def test_on_a_slow_day_stories_about_nobody_are_lines_and_not_cards(index: Index) -> None:
     others = [make_report(f"site{n}", f"site{n}", f"A walk along old canal {n}", people=()) for n in range(14)]
     page = get_page(load(index, make_report("quay"), *others), "/")
-    assert (list_headlines(page), len(page.cssselect(".rest li"))) == ([TITLE], 14)
+    assert (list_headlines(page), len(page.cssselect(".rest article"))) == ([TITLE], 14)
 
 
 def test_a_line_is_in_the_readers_language_and_its_text_stays_text(index: Index) -> None:
@@ -112,7 +109,7 @@ def test_marking_the_page_as_read_includes_its_lines(index: Index) -> None:
     client = load(index, *make_top_events(), make_report("quay"))
     values = [field.get("value") for field in get_page(client, "/").cssselect(".pages input[name=read]")]
     client.post("/reader", data={"read": values})
-    assert list_links(client, ".rest .seen > a") == [(TITLE, "https://quay.example/quay")]
+    assert list_links(client, ".rest .read h3 a") == [(TITLE, "https://quay.example/quay")]
 
 
 def test_tabs_appear_only_when_there_is_a_choice(index: Index) -> None:
@@ -124,14 +121,14 @@ def test_tabs_appear_only_when_there_is_a_choice(index: Index) -> None:
 
 def test_only_an_editor_can_correct_each_card_line_and_page(index: Index) -> None:
     client = load(index, *make_top_events(), make_report("quay"))
-    assert not list_links(client, "a.correct")
+    assert not list_links(client, "a[href$='/correct']")
     FormUser(client, index).sign_in("watch", name="watcher")
-    assert not list_links(client, "a.correct")
+    assert not list_links(client, "a[href$='/correct']")
     FormUser(client, index).sign_in("review", name="reviewer")
-    paths = [path for _, path in list_links(client, "a.correct")]
+    paths = [path for _, path in list_links(client, "a[href$='/correct']")]
     assert (len(paths), paths[-1]) == (EVENTS_PER_PAGE + 1, "/clusters/quay/correct")
     assert get_page(client, "/digests/2026-11-20").cssselect("article a.correct")
     for path in ("/clusters/top0-0", "/stories/quay"):
-        (link,) = get_page(client, path).cssselect("a.correct")
+        (link,) = get_page(client, path).cssselect("a[href$='/correct']")
         assert link.get("href") == f"{path}/correct"
         get_page(client, link.get("href"))

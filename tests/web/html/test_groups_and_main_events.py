@@ -16,7 +16,16 @@ from aggregator.service.context import AppContext
 from tests.support.gazetteer_entries import make_entry
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import make_named_person, make_story, unique_body
-from tests.support.web import NOW, add_stories, get_page, get_text, list_headlines, make_app_from_context, make_client
+from tests.support.web import (
+    NOW,
+    add_stories,
+    get_page,
+    get_text,
+    list_headlines,
+    list_menu,
+    make_app_from_context,
+    make_client,
+)
 
 MARA, PIP, IVO = map(make_named_person, ("Mara Quill", "Pip Quill", "Ivo Rell"))
 
@@ -60,14 +69,14 @@ def test_a_group_has_a_page_with_its_members_and_their_news_but_no_minors(index:
 
 def test_a_name_of_a_group_leads_to_its_page(index: Index) -> None:
     client = make_client_with(index)
-    (link,) = get_page(client, "/celebrities/mara-quill").xpath("//section[h2='Part of']//a[contains(., 'Quill')]")
+    (link,) = get_page(client, "/celebrities/mara-quill").xpath("//li[span='Part of']//a[contains(., 'Quill')]")
     for path in (link.get("href"), "/celebrities/the-quills"):
         assert client.get(path).headers["location"] == "/celebrities/quill-family"
 
 
 def test_a_family_is_not_called_a_family_twice(index: Index) -> None:
-    rows = get_page(make_client_with(index), "/celebrities/mara-quill").xpath("//section[h2='Part of']//li")
-    assert sorted(map(get_text, rows)) == ["High Tide cast, with Ivo Rell", "The House of Quill"]
+    rows = get_page(make_client_with(index), "/celebrities/mara-quill").xpath("//li[span='Part of']")
+    assert sorted(map(get_text, rows)) == ["Part of High Tide cast, with Ivo Rell", "Part of The House of Quill"]
 
 
 def test_the_heaviest_events_of_the_past_year_follow_the_latest_stories(index: Index) -> None:
@@ -84,7 +93,7 @@ def test_the_heaviest_events_of_the_past_year_follow_the_latest_stories(index: I
         *anecdotes,
     )
     page = get_page(client, "/celebrities/mara-quill")
-    assert [get_text(title) for title in page.cssselect("ol.dated h3")] == main[::-1]
+    assert [get_text(title) for title in page.cssselect("[aria-labelledby=main-events] h3")] == main[::-1]
 
 
 def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: Index) -> None:
@@ -97,13 +106,13 @@ def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: I
     fields = {"people": (MARA,), "mentions": (name,), "cluster": "0", "happenings": ("split",)}
     stories = [make_story(str(n), titles[n], published=NOON - timedelta(hours=9 - n), **fields) for n in range(3)]
     page = get_page(make_client_with(index, *stories), "/celebrities/mara-quill")
-    assert [get_text(title) for title in page.cssselect("main h3")] == [titles[0]]
+    assert [get_text(title) for title in page.cssselect("article h2, article h3")] == [titles[0]]
 
 
 def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
     title = "Mara Quill, Star Of Many Films, Dies At 68"
     add_stories(index, [make_full_story(title=title, body=unique_body("obituary"), people=[MARA])])
-    (report,) = get_page(make_client_with(index), "/celebrities/mara-quill").cssselect(".profile .evidence")
+    (report,) = get_page(make_client_with(index), "/celebrities/mara-quill").cssselect("#events > .evidence")
     assert get_text(report).endswith(
         "may be about somebody else. This page is for Mara Quill, the singer born in 1958."
     )
@@ -140,5 +149,5 @@ def test_a_search_and_find_lead_to_a_group_by_its_everyday_names(index: Index, n
 @pytest.mark.parametrize("subject", ["quill-family", MARA.id])
 def test_alert_me_offers_the_feed_to_a_reader_who_is_not_signed_in(index: Index, subject: str) -> None:
     client = make_client_with(index, *make_event("boat", "Mara Quill buys a boat in the harbour"))
-    feed, _ = get_page(client, f"/celebrities/{subject}").xpath("//details[summary='Alert me']//a/@href")
+    feed = list_menu(get_page(client, f"/celebrities/{subject}"), "Alert me")["Atom"]
     assert "Mara Quill buys a boat in the harbour" in client.get(feed).text

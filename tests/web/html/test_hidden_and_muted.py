@@ -62,7 +62,7 @@ def test_another_outlet_replaces_a_hidden_one_for_that_reader_only(index: Index,
         assert TITLES[hidden] not in page, path
         assert f"//{hidden}.example" not in page, path
     client.cookies.clear()
-    assert f"//{hidden}.example" in client.get("/").text
+    assert f"//{hidden}.example" in client.get(f"/clusters/{BOAT[0].cluster}").text
 
 
 def test_a_hidden_outlet_lends_no_excerpt_or_picture(index: Index) -> None:
@@ -121,7 +121,7 @@ def test_a_followed_member_stays_when_the_group_is_muted(index: Index) -> None:
 def test_a_followed_group_brings_the_news_of_its_members(index: Index) -> None:
     client = make_reader(index, [PONY, FILM], follows="quill-family")
     page = get_page(client, "/")
-    assert [get_text(link) for link in page.cssselect(".yours li > a")] == [PONY.title]
+    assert [get_text(link) for link in page.cssselect(".yours h3 a")] == [PONY.title]
     assert get_text(page.cssselect("[aria-labelledby=follow] li")[0]) == "The House of Quill 1 new story"
     assert list_headlines(get_page(client, "/?show=follows")) == [PONY.title]
 

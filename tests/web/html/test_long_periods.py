@@ -44,7 +44,7 @@ def crowded(request, tmp_path_factory):
 
 def list_all_pages(client, path):
     page = get_page(client, path)
-    headlines = list_headlines(page) + [get_text(link) for link in page.cssselect(".rest li > a")]
+    headlines = list_headlines(page) + [get_text(link) for link in page.cssselect(".rest h3 a")]
     following = page.cssselect("a[rel=next]")
     return headlines + (list_all_pages(client, following[0].get("href")) if following else [])
 
@@ -73,7 +73,7 @@ def test_the_biggest_news_comes_first_under_its_main_headline(year, path):
 
 
 def test_the_list_of_people_has_their_main_news(year):
-    assert get_text(get_page(year, f"/celebrities?{YEAR}").cssselect(".roster a.serif")[0]) == DIVORCE
+    assert get_text(get_page(year, f"/celebrities?{YEAR}").cssselect(".roster h3")[0]) == DIVORCE
 
 
 def test_a_name_alone_begins_with_the_latest_news(year):
@@ -89,7 +89,7 @@ def test_history_stays_out_unless_its_days_are_named(year, path):
 
 @pytest.mark.parametrize("path", ["/search?q=top stories of 2025", f"/?{YEAR}"])
 def test_what_overtook_the_news_is_a_second_line_even_after_the_period(year, path):
-    cards = get_page(year, path).cssselect("article.event")
+    cards = get_page(year, path).cssselect("article.card:not(.brief)")
     later = {get_text(card.find(".//h2")): get_text(line) for card in cards for line in card.cssselect(".later q")}
     assert later == {TOUR: CANCELLED, CHARGE: DROPPED}
 
@@ -133,7 +133,7 @@ def test_the_downloads_and_feeds_of_a_name_and_a_year_have_that_year(year):
     page = get_page(year, f"/search?q={HER} 2025")
     assert f'put it in quotes: {HER} "2025"' in get_text(page)
     rows = year.get(page.cssselect("a[href^='/search.jsonl']")[0].get("href")).text.splitlines()
-    assert get_text(page.cssselect(".tabs b")[0]) == f"{len(rows)} stories" == "46 stories"
+    assert get_text(page.cssselect(".bar > .count")[0]) == f"{len(rows)} stories" == "46 stories"
     assert json.loads(rows[0])["title"]["text"] == DIVORCE
     assert TOUR in year.get(page.cssselect("a[href^='/feeds/search.json']")[0].get("href")).text
 

@@ -99,10 +99,10 @@ def test_the_front_page_ranks_the_events_of_the_last_24_hours(client: TestClient
     page = get_page(client, "/")
     assert get_text(page.cssselect("h1")[0]) == "Friday, 20 November"
     assert list_headlines(page) == ["Odalys Merrowick opens a bakery", HOSTILE]
-    assert [link.get("href").split("/")[1] for link in page.cssselect("article .ours")] == ["clusters", "stories"]
-    first, second = (get_text(element) for element in page.cssselect("article .byline"))
-    assert first.startswith("quaystreet, 10 hours ago Also: harbourpost Details")
-    assert second == f"quaystreet, 8 hours ago Details: {HOSTILE}"
+    assert [link.get("href").split("/")[1] for link in page.cssselect(".sources > p a")] == ["clusters", "stories"]
+    first, second = (get_text(element) for element in page.cssselect("article .sources > p"))
+    assert first.startswith("Edited without notice quaystreet, 10 hours ago 2 outlets")
+    assert second == f"quaystreet, 8 hours ago: details of {HOSTILE}"
     time_element = page.cssselect("article time")[0]
     assert time_element.get("title") == "Friday, 20 November 2026, 10:00 UTC"
 
@@ -140,7 +140,7 @@ def test_the_front_page_is_paginated(index: Index) -> None:
     (more,) = first.cssselect("a[rel=next]")
     assert get_text(more) == "Next 2"
     second = get_page(client, more.get("href"))
-    lines = [get_text(link) for link in first.cssselect(".rest li > a")]
+    lines = [get_text(link) for link in first.cssselect(".rest h3 a")]
     assert (len(list_headlines(first)), len(lines), second.cssselect(".rest")) == (EVENTS_PER_PAGE, LINE_EVENTS, [])
     assert len({*list_headlines(first), *lines, *list_headlines(second)}) == EVENTS_PER_PAGE + LINE_EVENTS + 2
     assert not second.cssselect("a[rel=next]")
@@ -216,10 +216,10 @@ def test_pages_work_with_an_empty_index(index: Index) -> None:
 
 
 def test_a_story_page_shows_people_credits_duplicates_and_revisions(client: TestClient) -> None:
-    (link,) = get_page(client, "/search?q=bakery&stories=true").cssselect("article.event .ours")
+    (link,) = get_page(client, "/search?q=bakery&stories=true").cssselect(".sources > p a")
     page = get_page(client, link.get("href"))
     main_text = get_text(page.cssselect("main")[0])
-    for phrase in ("Credits Harbour <Post>", "main subject", "harbourpost"):
+    for phrase in ("CreditsHarbour <Post>", "People Odalys Merrowick", "harbourpost"):
         assert phrase in main_text
     assert [get_text(element) for element in page.cssselect("del")] == ["to open", "An earlier text."]
     assert "Merrowick opens" in [get_text(element) for element in page.cssselect("ins")]
@@ -227,7 +227,7 @@ def test_a_story_page_shows_people_credits_duplicates_and_revisions(client: Test
 
 
 def test_the_page_of_a_duplicate_names_the_original(client: TestClient) -> None:
-    (link,) = get_page(client, "/search?q=bakery&site=harbourpost&copies=true").cssselect("article.event .ours")
+    (link,) = get_page(client, "/search?q=bakery&site=harbourpost&copies=true").cssselect(".sources > p a")
     assert "A duplicate of a story at quaystreet" in get_text(get_page(client, link.get("href")))
 
 
@@ -254,8 +254,8 @@ def test_a_digest_shows_each_event_once_with_its_outlet_count(index: Index) -> N
     page = get_page(make_client(make_app(index)), "/digests/2026-11-20")
     (event,) = page.cssselect("article")
     assert get_text(event.cssselect("h2")[0]) == "Odalys Merrowick opens a bakery"
-    assert get_text(event.cssselect(".byline")[0]).startswith("quaystreet 1 other outlet covers this event Details")
-    event_page = get_page(make_client(make_app(index)), event.cssselect(".byline a")[0].get("href"))
+    assert get_text(event.cssselect(".sources > p")[0]).startswith("quaystreet 2 outlets")
+    event_page = get_page(make_client(make_app(index)), event.cssselect(".sources > p a")[0].get("href"))
     assert get_text(event_page.cssselect("h1")[0])
 
 
@@ -264,12 +264,12 @@ def test_a_correction_is_shown_on_its_story_and_in_the_digest(index: Index) -> N
     add_stories(index, [replace(make_full_story(), notices=(Notice("correction", note),))])
     client = make_client(make_app(index))
     (item,) = get_page(client, "/digests/2026-11-20").xpath(
-        "//section[@aria-labelledby='corrections-and-removals']//li"
+        "//section[@aria-labelledby='corrections-and-removals']//article"
     )
-    assert get_text(item) == f"Odalys Merrowick opens a bakery corrected, quaystreet{note}"
+    assert list(map(get_text, item)) == ["Odalys Merrowick opens a bakery", note, "Corrected quaystreet"]
     page = get_page(client, item.cssselect("a")[0].get("href"))
-    assert [get_text(mark) for mark in page.cssselect(".marks li")] == ["corrected"]
-    assert [get_text(element) for element in page.cssselect(".note")] == [note]
+    assert [get_text(mark) for mark in page.cssselect(".flag")] == ["Corrected"]
+    assert [get_text(element) for element in page.cssselect(".opener .evidence q")] == [f"“{note}”"]
 
 
 def test_an_invalid_request_shows_an_error_page(client: TestClient) -> None:
@@ -295,7 +295,7 @@ def test_a_link_to_a_paywalled_story_has_a_warning(index: Index, is_free: bool |
     story = replace(make_full_story(), is_free=is_free, publisher="Quay <Street>")
     add_stories(index, [story])
     client = make_client(make_app(index))
-    (link,) = get_page(client, f"/stories/{story.id}").cssselect("p.next")
+    (link,) = get_page(client, f"/stories/{story.id}").cssselect(".controls")
     assert ("behind a paywall" in get_text(link)) is has_warning
     assert client.get(f"/api/v1/stories/{story.id}").json()["publisher"] == "Quay <Street>"
 

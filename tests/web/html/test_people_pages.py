@@ -43,7 +43,7 @@ def load_lawsuit_and_minor_news(index: Index, thread: str | None = None) -> None
 def test_a_celebrity_page_is_one_list_with_the_newest_event_first(index: Index) -> None:
     load_lawsuit_and_minor_news(index, thread="suit-0")
     page = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick")
-    assert [get_text(heading) for heading in page.cssselect(".columns > div > h2")] == ["Latest stories"]
+    assert not page.cssselect(".rubric")
     headlines = list_headlines(page)
     assert (len(headlines), headlines[0], headlines[-1]) == (11, "Odalys Merrowick and the hat", LAWSUIT_TITLE)
 
@@ -61,8 +61,8 @@ def test_the_latest_stories_are_paginated(index: Index) -> None:
     client = make_client(make_app(index))
     first = get_page(client, "/celebrities/odalys-merrowick")
     second = get_page(client, first.cssselect("a[rel=next]")[0].get("href"))
-    assert len({get_text(heading) for page in (first, second) for heading in page.cssselect("main h3")}) == 30
-    assert not second.cssselect("ol.dated, a[rel=next]")
+    assert len({*list_headlines(first), *list_headlines(second)}) == 30
+    assert not second.cssselect("#main-events, a[rel=next]")
 
 
 def test_the_page_of_people_has_the_most_covered_with_their_main_story(index: Index) -> None:
@@ -71,7 +71,7 @@ def test_the_page_of_people_has_the_most_covered_with_their_main_story(index: In
     client = make_client(make_app(index))
     assert get_page(client, "/").xpath("//nav//a[.='People']/@href") == ["/celebrities"]
     page = get_page(client, "/celebrities?name=+")
-    assert [get_text(row).partition(" · ")[0] for row in page.cssselect(".roster li")] == [
+    assert [get_text(row).partition(": details")[0] for row in page.cssselect(".roster li")] == [
         "Odalys Merrowick 1 story Odalys Merrowick opens a bakery quaystreet, 8 hours ago"
     ]
     assert [get_text(row) for row in page.cssselect(".names li")] == ["Tavian Brightwater 1 story"]
@@ -96,7 +96,7 @@ def test_preview_tags_credit_the_outlet_and_have_an_absolute_picture(index: Inde
 def test_a_happening_is_a_facet_and_a_filter(index: Index) -> None:
     load_lawsuit_and_minor_news(index)
     client = make_client(make_app(index))
-    (link,) = get_page(client, "/search").xpath("//ul[@aria-labelledby='by-happening']//a[span='Lawsuits']")
+    (link,) = get_page(client, "/search").xpath("//ul[@aria-label='Topics']//a[starts-with(., 'Lawsuits')]")
     narrowed = get_page(client, link.get("href"))
     assert list_headlines(narrowed) == [LAWSUIT_TITLE]
     assert "topic Lawsuits" in get_text(narrowed.cssselect(".chips")[0])

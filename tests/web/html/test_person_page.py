@@ -40,7 +40,7 @@ def test_the_events_of_a_running_story_stand_together_and_each_only_once(index: 
         *make_event("hat", "Odalys Merrowick wears a hat", 5),
         *make_event("plan", "Odalys Merrowick announces a tour", 30, 4, thread="tour"),
     )
-    assert [get_text(link) for link in page.cssselect("main h3, .related li > a")] == [
+    assert [get_text(link) for link in page.cssselect("article h2, article h3")] == [
         "Odalys Merrowick opens her tour in Rome",
         "Odalys Merrowick announces a tour",
         "Odalys Merrowick wears a hat",
@@ -54,12 +54,12 @@ def test_an_earlier_event_of_a_running_story_keeps_its_denial(index: Index) -> N
         *make_event("rome", "Odalys Merrowick opens her tour in Rome", 1, thread="tour"),
         *make_event("quit", "Is Odalys Merrowick leaving her tour?", 30, thread="tour", evidence=denial),
     )
-    assert denial.sentence in get_text(page.cssselect(".related .denial")[0])
+    assert denial.sentence in get_text(page.cssselect(".rail .denial")[0])
 
 
 def test_a_person_whom_no_headline_names_has_stories_with_the_sentence_that_does(index: Index) -> None:
     page = get_person_page(index, make_appearance("show", "Tavian Brightwater shows his new coats", 1))
-    assert [get_text(heading) for heading in page.cssselect(".columns > div > h2")] == ["Named in the text"]
+    assert [get_text(heading) for heading in page.cssselect(".rubric h2")] == ["Named in the text"]
     assert list_headlines(page) == ["Tavian Brightwater shows his new coats"]
     assert get_text(page.cssselect("article .excerpt")[0]) == SENTENCE
     assert get_text(page.cssselect("article .mention")[0]) == "Mentioned in the text"

@@ -24,7 +24,7 @@ from tests.support.past_year import (
     story_id,
 )
 from tests.support.stories import START
-from tests.support.web import get_page, get_text, list_headlines
+from tests.support.web import get_page, get_text, list_headlines, list_menu
 
 HERS, HIS = "/celebrities/odalys-merrowick", "/celebrities/tavian-brightwater"
 
@@ -36,7 +36,7 @@ def year(request, tmp_path_factory):
 
 
 def read_lines(page):
-    return {get_text(line.cssselect("h4, h5")[0]): line for line in page.cssselect(".chronology > li")}
+    return {get_text(line.cssselect("h4, h5")[0]): line for line in page.cssselect(".chronology > article")}
 
 
 def follow(client, element, text):
@@ -45,8 +45,10 @@ def follow(client, element, text):
 
 
 def test_the_page_links_to_the_years_with_stories(year):
-    links = get_page(year, HIS).cssselect("nav.periods a")
-    assert list(map(get_text, links)) == ["Latest", "Last 12 months", "2025"]
+    page = get_page(year, HIS)
+    assert list(list_menu(page, "Timeline")) == ["Last 12 months", "2025"]
+    this_month = follow(year, page, "This month")
+    assert [get_text(menu) for menu in this_month.cssselect(".set > summary")] == ["This month"]
 
 
 def test_a_year_has_the_news_in_order_without_reviews_and_round_ups(year):
@@ -61,7 +63,7 @@ def test_a_year_has_the_news_in_order_without_reviews_and_round_ups(year):
 
 def test_a_line_has_the_day_of_its_story_and_links_to_the_whole_event(year):
     (line,) = read_lines(get_page(year, f"{HERS}?since=2025-03-16&until=2025-03-31")).values()
-    assert get_text(line).startswith(f"17 March {HER} keeps the piano in her divorce outlet0 · Related stories")
+    assert get_text(line).startswith(f"{HER} keeps the piano in her divorce outlet0, 17 March ")
     assert line.cssselect("a.ours")[0].get("href") == f"/clusters/{story_id(DIVORCE)}"
 
 
@@ -163,7 +165,7 @@ def test_a_report_keeps_the_main_events_that_its_timeline_lacks(index):
     client = store(index, [*make_event("2025-05-05", CHARGE, 2), *make_event("2025-06-05", side_story)])
     page = get_page(client, f"/report?celebrity=tavian-brightwater&{YEAR}")
     assert list(read_lines(page)) == [CHARGE]
-    assert list(map(get_text, page.cssselect("ul.dated .serif"))) == [side_story]
+    assert list(map(get_text, page.cssselect(".columns > div > article h4"))) == [side_story]
 
 
 def test_an_outcome_that_has_a_line_is_not_repeated_in_other_words(index):

@@ -35,7 +35,7 @@ def make_story_series(count: int, gap: timedelta) -> list[Story]:
 
 
 def test_a_card_links_to_its_outlet(index: Index) -> None:
-    assert [link.get("href") for link in load_and_get_page(index, "/", make_full_story()).cssselect(".event h2 a")] == [
+    assert [link.get("href") for link in load_and_get_page(index, "/", make_full_story()).cssselect(".card h2 a")] == [
         make_full_story().url
     ]
 
@@ -55,10 +55,10 @@ def test_a_headline_is_not_labelled_as_on_the_record(index: Index, path: str) ->
     assert not load_and_get_page(index, path, labelled).cssselect(".evidence")
 
 
-def test_a_card_has_no_chip_for_a_passing_mention(index: Index) -> None:
+def test_the_menu_of_a_card_has_nobody_who_is_only_mentioned(index: Index) -> None:
     assert [
         get_text(chip)
-        for chip in load_and_get_page(index, "/search", make_full_story()).cssselect("article .people li")
+        for chip in load_and_get_page(index, "/search", make_full_story()).cssselect("article a[href^='/celebrities/']")
     ] == [ODALYS.name]
 
 
@@ -103,7 +103,7 @@ def test_partial_matches_have_their_own_heading(index: Index) -> None:
     full_match = make_full_story("both", title="A ferry hits the lighthouse", body=unique_body("both"))
     partial_match = make_full_story("one", title="A ferry is late", body=unique_body("one"))
     page = load_and_get_page(index, "/search?q=ferry+lighthouse", partial_match, full_match)
-    headings = [get_text(heading) for heading in page.cssselect("article h2, article h3, h2.section")]
+    headings = [get_text(heading) for heading in page.cssselect("article h2, article h3, .rubric h2")]
     assert headings == [full_match.title, "Partial matches", partial_match.title]
 
 
@@ -118,4 +118,4 @@ def test_a_story_does_not_list_its_own_outlet_among_its_credits(index: Index) ->
     own = Attribution("Quay Street", "insider", 0, 4, "name", self_credit=True)
     story = replace(make_full_story(), attributions=(own, Attribution("Glimmer Weekly", "insider", 0, 4, "name")))
     page = load_and_get_page(index, f"/stories/{story.id}", story)
-    assert [get_text(row) for row in page.cssselect("#credits + ul li")] == ["Glimmer Weekly"]
+    assert [get_text(row) for row in page.cssselect("#credits + dd")] == ["Glimmer Weekly"]

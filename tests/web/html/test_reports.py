@@ -17,7 +17,7 @@ def test_a_report_links_to_the_search_that_has_its_count_and_to_its_workbook(cli
     assert get_text(page.cssselect(".totals tbody tr")[0]).startswith("Tavian Brightwater 7 (7)")
     assert not page.cssselect("main script, main img")
     (link,) = page.xpath("//a[.='List 7 stories']/@href")
-    assert get_text(get_page(client, link).cssselect(".tabs b")[0]) == "7 stories"
+    assert get_text(get_page(client, link).cssselect(".bar > .count")[0]) == "7 stories"
     workbook = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
     assert [cell.value for cell in workbook["Summary"][2]][:3] == ["Tavian Brightwater", 7, 7]
 
@@ -27,7 +27,7 @@ def test_the_workbook_and_the_search_end_with_the_last_day_of_the_report(client:
     workbook = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
     assert workbook["Summary"]["I2"].value == "12 to 18 November 2026"
     (link,) = page.xpath("//a[starts-with(., 'List ')]")
-    assert f"List {get_text(get_page(client, link.get('href')).cssselect('.tabs b')[0])}" == get_text(link)
+    assert f"List {get_text(get_page(client, link.get('href')).cssselect('.bar > .count')[0])}" == get_text(link)
 
 
 def test_names_may_be_joined_by_and(client: TestClient) -> None:
@@ -57,7 +57,7 @@ def test_a_title_or_a_search_has_a_report_that_its_links_and_its_form_agree_with
     count = int(get_text(page.cssselect(".totals td b")[0]))
     assert count > 0
     (link,) = page.xpath("//a[starts-with(., 'List ')]/@href")
-    assert get_text(get_page(client, link).cssselect(".tabs b")[0]).startswith(f"{count} stor")
+    assert get_text(get_page(client, link).cssselect(".bar > .count")[0]).startswith(f"{count} stor")
     workbook = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
     assert workbook["Summary"]["B2"].value == count
     second_page = get_page(client, f"/report?{urlencode(dict(page.cssselect('.report form')[0].fields))}")

@@ -18,6 +18,7 @@ from tests.support.web import (
     get_page,
     get_text,
     list_headlines,
+    list_menu,
     make_app,
     make_app_from_context,
     make_client,
@@ -27,19 +28,17 @@ from tests.support.web import (
 def test_a_search_highlights_matches_and_has_links_to_add_and_remove_filters(client: TestClient) -> None:
     page = get_page(client, "/search?q=lighthouse&site=quaystreet")
     assert {get_text(mark) for mark in page.cssselect("main mark")} == {"lighthouse"}
-    (chip,) = page.cssselect(".chips a")
-    assert get_text(chip) == "outlet quaystreet × (remove)"
-    assert chip.get("href") == "/search?q=lighthouse"
-    by_person = page.xpath("//ul[@aria-labelledby='by-celebrity']//a/@href")
+    assert list_menu(page, "quaystreet")["All outlets"] == "/search?q=lighthouse"
+    by_person = page.xpath("//aside//a/@href")
     assert "/search?celebrity=hostile&q=lighthouse&site=quaystreet" in by_person
 
 
-def test_a_name_in_the_query_is_a_chip_that_can_be_switched_off(client: TestClient) -> None:
+def test_a_name_in_the_query_is_explained_and_can_be_switched_off(client: TestClient) -> None:
     page = get_page(client, "/search?q=the+merrow+bakery")
-    (chip,) = page.cssselect(".chips a")
-    assert get_text(chip) == "the merrow: Odalys Merrowick × (search as ordinary words)"
-    literal_page = get_page(client, chip.get("href"))
-    assert not literal_page.cssselect(".chips a")
+    (line,) = page.cssselect(".understood")
+    assert "Showing Odalys Merrowick for “the merrow”. Search the words" in get_text(line)
+    literal_page = get_page(client, line.find("a").get("href"))
+    assert "Showing" not in get_text(literal_page)
     assert len(list_headlines(literal_page)) < len(list_headlines(page))
 
 
@@ -54,7 +53,7 @@ def test_search_results_are_paginated(client: TestClient) -> None:
 
 def test_a_query_with_a_syntax_error_is_searched_as_plain_words_with_a_note(client: TestClient) -> None:
     page = get_page(client, '/search?q="lighthouse')
-    assert "plain words" in get_text(page.cssselect(".note")[0])
+    assert "plain words" in get_text(page.cssselect(".understood")[0])
     assert page.cssselect("#q")[0].get("value") == '"lighthouse'
 
 
@@ -92,7 +91,7 @@ def test_a_name_redirects_to_its_page_or_lists_the_candidates(client: TestClient
 )
 def test_a_search_for_a_name_leads_to_the_celebrity(client: TestClient, query: str, names: list[str]) -> None:
     page = get_page(client, f"/search?q={query}")
-    assert [get_text(link) for link in page.cssselect("main .matched-people a[href^='/celebrities/']")] == names
+    assert [get_text(link) for link in page.cssselect("h1 a, .matched-people a")] == names
 
 
 def test_a_known_name_without_results_is_not_reported_as_misspelt(client: TestClient) -> None:
@@ -102,9 +101,9 @@ def test_a_known_name_without_results_is_not_reported_as_misspelt(client: TestCl
 
 def test_a_phrase_without_results_shows_the_closest_matches_separately(client: TestClient) -> None:
     page = get_page(client, "/search?q=%22bakery+lighthouse%22")
-    assert "0 stories" in get_text(page.cssselect(".tabs")[0])
-    assert get_text(page.cssselect(".note")[0]) == "Stories with “bakery lighthouse”."
-    assert get_text(page.cssselect("h2.section")[0]) == "Closest matches"
+    assert "0 stories" in get_text(page.cssselect(".bar > .count")[0])
+    assert get_text(page.cssselect(".understood")[0]) == "Stories with “bakery lighthouse”."
+    assert get_text(page.cssselect(".rubric h2")[0]) == "Closest matches"
     assert "Odalys Merrowick opens a bakery" in list_headlines(page)
 
 

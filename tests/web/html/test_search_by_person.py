@@ -44,14 +44,17 @@ def client(index: Index) -> TestClient:
 def test_a_mention_comes_last_says_so_and_is_hidden_by_one_click(client: TestClient, query: str) -> None:
     page = get_page(client, f"/search?{query}")
     assert list_headlines(page) == OWN_FIRST
-    assert list(map(get_text, page.cssselect(".mention, .mention + .excerpt"))) == ["Mentioned in the text", SENTENCE]
-    (link,) = page.xpath("//a[.='Hide passing mentions']/@href")
+    assert list(map(get_text, page.cssselect("article:last-of-type .excerpt, .mention"))) == [
+        SENTENCE,
+        "Mentioned in the text",
+    ]
+    (link,) = page.xpath("//a[.='No passing mentions']/@href")
     assert list_headlines(get_page(client, link)) == [OWN_STORY.title]
 
 
 def test_the_chip_brings_the_mentions_back(client: TestClient) -> None:
     page = get_page(client, f"/search?q=the+merrow&about={ODALYS.id}")
-    (link,) = page.xpath("//a[span='about']/@href")
+    (link,) = page.xpath("//ul[@class='chips']//a[starts-with(., 'about')]/@href")
     assert list_headlines(get_page(client, link)) == OWN_FIRST
 
 
@@ -79,4 +82,4 @@ def test_a_card_leads_to_an_outlets_further_stories(client: TestClient, index: I
     others = [make_outlet_story(site, slug=verb, title=f"Odalys Merrowick {verb}") for verb in ("sings", "sails")]
     add_event(index, OWN_STORY, *others)
     (link,) = get_page(client, path).xpath("//a[text()='Details'][starts-with(@href, '/clusters/')]/@href")
-    assert len(get_page(client, link).cssselect(".timeline > li")) == 3
+    assert len(get_page(client, link).cssselect(".rail > .card")) == 3

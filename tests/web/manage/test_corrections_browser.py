@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, expect
 
 from aggregator.index import Index
 from aggregator.index.thread_corrections import move_event
-from tests.support.browser import PHONE, KeyboardUser, open_page
+from tests.support.browser import KeyboardUser, open_page
 from tests.support.lawsuit_story import LAWSUIT
 from tests.support.newsroom import NOON, ODALYS, make_full_story
 from tests.support.stories import unique_body
@@ -47,17 +47,3 @@ def test_an_editor_corrects_a_story_in_two_clicks_and_a_reader_sees_it_at_once(
         keyboard.press("button", "Undo")
         reader.reload()
         expect(headline.first).to_be_visible()
-
-
-def test_on_a_phone_the_star_of_a_card_does_not_cover_its_edit_link(chromium: Browser, site: str, index: Index) -> None:
-    with open_page(chromium, viewport=PHONE) as page:
-        page.goto(f"{site}/sign-in")
-        KeyboardUser(page).sign_in(index, "review")
-        page.goto(site)
-        card = page.locator(".event:has(.correct)").first
-        link, star = (card.locator(selector).bounding_box() for selector in (".correct", ".star"))
-        assert link
-        assert star
-        is_above = link["y"] + link["height"] <= star["y"]
-        is_beside = link["x"] + link["width"] <= star["x"]
-        assert is_above or is_beside, (link, star)

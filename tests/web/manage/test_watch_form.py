@@ -12,7 +12,7 @@ from tests.support.forms import FormUser, get_notices, get_only_watch
 from tests.support.mail import Mailbox
 from tests.support.newsroom import NOON
 from tests.support.watches import make_outlet_story
-from tests.support.web import HOSTILE, add_stories, get_text
+from tests.support.web import HOSTILE, add_stories, get_text, make_app, make_client
 
 TWO_NAMES = "Odalys Merrowick, Tavian Brightwater"
 HARBOUR = Watch("harbour", "ferry", ("mail:ada@example.org", "feed"), NOON)
@@ -112,3 +112,19 @@ def test_too_many_recipients_are_rejected_in_the_words_of_the_form(user: FormUse
     user.sign_in()
     page = user.press(user.open("/watches/new"), "Save", 400, query="ferry", to=addresses)
     assert f"1 to {MAX_CHANNELS} recipients" in get_notices(page)
+
+
+@pytest.mark.parametrize(
+    ("missing", "offer", "advice"),
+    [
+        (None, "Mail addresses, or webhook URLs", "is asked to confirm first"),
+        ("mail_server", "Webhook URLs", "sets MAIL_SERVER and MAIL_FROM"),
+        ("web_address", "Mail addresses, or webhook URLs", "needs the setting WEB_ADDRESS"),
+    ],
+)
+def test_the_form_offers_only_channels_that_are_set_up(index, settings, missing, offer, advice) -> None:
+    user = FormUser(make_client(make_app(index, **(settings | {missing: ""} if missing else settings))), index)
+    user.sign_in()
+    help_text = get_text(user.open("/watches/new").cssselect("#to-help")[0])
+    assert help_text.startswith(offer)
+    assert advice in help_text

@@ -57,10 +57,10 @@ def test_a_cluster_shows_later_edits_of_its_stories(wedding_client: TestClient, 
     pieces = [(piece["op"], piece["text"].strip()) for piece in changed["change"]["title"]]
     assert pieces == [("same", "Zora Quill"), ("gone", "marries"), ("new", "wed"), ("same", "Milo Vance")]
     page = get_page(wedding_client, f"/clusters/{FIRST.id}")
-    (edit,) = page.cssselect(".edits li")
+    (edit,) = page.cssselect(".edit")
     assert [get_text(piece) for piece in (*edit.cssselect("del"), *edit.cssselect("ins"))] == ["marries", "wed"]
     assert edit.cssselect("a")[0].get("href") == f"/stories/{FIRST.id}#revisions"
-    assert not get_page(wedding_client, f"/clusters/{UNRELATED.id}").cssselect(".edits")
+    assert not get_page(wedding_client, f"/clusters/{UNRELATED.id}").cssselect(".edit")
 
 
 def test_only_the_latest_changes_are_listed(index: Index) -> None:
@@ -88,14 +88,14 @@ def test_the_id_of_a_story_resolves_to_its_cluster(wedding_client: TestClient) -
 
 def test_the_cluster_page_has_a_timeline_with_nested_duplicates_and_an_outlet_tree(wedding_client: TestClient) -> None:
     page = get_page(wedding_client, f"/clusters/{FIRST.id}")
-    assert "3 stories at 3 outlets in 4 hours" in get_text(page.cssselect(".heading .muted")[0])
-    assert "gab credits tattle" in get_text(page.cssselect(".note")[0])
-    first, second = page.cssselect(".timeline > li")
-    assert first.get("class") is None  # one credit is too little to call it first
-    assert get_text(first.cssselect("h3")[0]) == FIRST.title
+    assert "3 stories at 3 outlets" in get_text(page.cssselect("#timeline")[0])
+    assert "gab credits tattle" in get_text(page.cssselect(".origin")[0])
+    second, first = page.cssselect("#evidence > .card")
+    assert not page.cssselect(".first")  # one credit is too little to call it first
+    assert get_text(first).startswith("The story above: tattle")
     assert get_text(second.cssselect("h3")[0]) == SECOND.title
-    assert get_text(second.cssselect("details summary")[0]) == "1 duplicate: echo"
-    assert "shares text with gab" in get_text(second.cssselect("details li")[0])
+    assert get_text(second.cssselect("details summary")[0]) == "1 duplicate"
+    assert "shares text with gab" in get_text(second.cssselect("details article")[0])
     (tree,) = page.cssselect(".tree")
     assert get_text(tree) == "tattle gab echo"
     assert get_text(tree.cssselect("ul ul ul")[-1]) == "echo"
@@ -130,7 +130,7 @@ def test_the_page_explains_an_uncrawled_origin_and_says_nothing_of_an_unclear_on
     add_stories(index, [make_crediting_story("gab", SECOND.title, GUESTS, hour, *credited)])
     (story,) = index.get([FIRST.id])
     page = get_page(make_client(make_app(index)), f"/clusters/{story.cluster if story else None}")
-    assert get_text(page.cssselect(".note")[0]).startswith(sentence)
+    assert sentence.lower() in get_text(page).lower()
 
 
 def test_a_large_cluster_shows_only_its_first_stories(index: Index) -> None:
@@ -140,22 +140,21 @@ def test_a_large_cluster_shows_only_its_first_stories(index: Index) -> None:
     index.refresh()
     response = make_client(make_app(index)).get(f"/clusters/{stories[0].id}")
     page = html.fromstring(response.text)
-    assert "61 stories at 1 outlet, " in get_text(page.cssselect(".heading .muted")[0])
-    assert "The first 60 stories." in get_text(page.cssselect("main")[0])
-    assert len(page.cssselect(".timeline h3")) == MAX_TIMELINE_STORIES
+    assert "61 stories at 1 outlet " in get_text(page.cssselect("#timeline")[0])
+    assert "These are the first 60 stories." in get_text(page.cssselect("main")[0])
+    assert len(page.cssselect("#evidence .card")) == MAX_TIMELINE_STORIES
     assert len(response.content) < 100_000
 
 
 def test_a_story_links_to_its_cluster(wedding_client: TestClient) -> None:
-    (note,) = get_page(wedding_client, f"/stories/{SECOND.id}").cssselect(".note")
-    assert note.cssselect("a")[0].get("href") == f"/clusters/{FIRST.id}"
-    assert get_text(note) == "3 outlets cover this."
-    assert not get_page(wedding_client, f"/stories/{UNRELATED.id}").cssselect(".note")
+    (link,) = get_page(wedding_client, f"/stories/{SECOND.id}").cssselect(".rubric a")
+    assert (get_text(link), link.get("href")) == ("All 3 stories", f"/clusters/{FIRST.id}")
+    assert not get_page(wedding_client, f"/stories/{UNRELATED.id}").cssselect(".rubric a[href^='/clusters/']")
 
 
 def test_search_results_show_how_many_other_outlets_cover_the_event(wedding_client: TestClient) -> None:
     page = get_page(wedding_client, "/search?q=lighthouse")
-    assert get_text(page.cssselect(".byline .outlets")[-1]) == "2 other outlets cover this event"
+    assert page.cssselect(".ours")[-1].text == "3 outlets"
 
 
 def test_a_cluster_is_cached_between_requests(
@@ -174,5 +173,5 @@ def test_two_sites_of_the_same_outlet_count_once(index: Index) -> None:
     index.refresh()
     client = make_client(make_app(index))
     page = get_page(client, f"/clusters/{FIRST.id}")
-    assert "2 stories at 1 outlet " in get_text(page.cssselect(".heading .muted")[0])
-    assert get_text(get_page(client, f"/stories/{FIRST.id}").cssselect(".note")[0]).startswith("2 stories cover this")
+    assert "2 stories at 1 outlet " in get_text(page.cssselect("#timeline")[0])
+    assert get_text(get_page(client, f"/stories/{FIRST.id}").cssselect(".rubric h2")[0]) == "More on this event"

@@ -81,7 +81,7 @@ def test_a_death_in_a_headline_that_is_not_english_is_no_recent_report(client: T
 
 def test_a_page_says_who_the_person_is_below_the_name_and_links_to_the_source(client: TestClient) -> None:
     page = get_page(client, "/celebrities/otto-vane")
-    (identity,) = page.cssselect(".profile .identity")
+    (identity,) = page.cssselect(".subject > p")
     assert get_text(identity).endswith("born 1960, died 2020 (unverified)")
     (notice,) = page.cssselect(identity.cssselect("a")[0].get("href"))
     assert get_text(notice).startswith("Unverified")
@@ -114,7 +114,7 @@ def test_a_romance_is_stated_only_with_a_source_but_a_report_is_always_shown(ind
     gazetteer = Gazetteer.of([mara, make_entry("Ivo Rell")])
     client = make_client(make_app_from_context(AppContext(Config.load(), index, gazetteer, lambda: NOW)))
     for path in (f"/celebrities/{MARA.id}", f"/celebrities/{IVO.id}"):
-        (section,) = get_page(client, path).xpath("//section[@aria-labelledby='related']")
+        (section,) = get_page(client, path).cssselect("[aria-labelledby=related], [aria-label='Recent reports']")
         assert len(section.cssselect("li")) == lines
         assert get_text(section).count(title) == 1
         assert [relative["kind"] for relative in get_json(client, path)["related"]] == [kind]
