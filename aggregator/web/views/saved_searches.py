@@ -65,9 +65,7 @@ def build_watch_query(context: AppContext, params: SearchParams, result: SearchR
     """The search as a query for a watch. Misspelt names are corrected, because a watch doesn't guess."""
     phrase = result.interpretation.phrase
     words = f'"{phrase}"' if " " in phrase else params.q  # one word keeps its synonyms
-    for chip in result.interpretation.names:
-        if chip.is_used and chip.meant:
-            words = re.sub(re.escape(chip.text), chip.meant, words, flags=re.IGNORECASE)
+    words = pin_words(words, result)  # also for a followed search, whose words `pin_fields` leaves alone
     words = pin_fields(context, words, result, keeps_text=False)  # a watch would refuse the word
     return params.model_copy(update={"q": words}).query
 
