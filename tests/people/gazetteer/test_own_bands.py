@@ -56,6 +56,11 @@ def test_a_coined_name_counts_in_any_story(write_band):
     assert list_tags(path, "Zorvanauts buy a lighthouse", "Zorvanauts bought it on Monday.") == ["zorvanauts"]
 
 
+def test_the_id_of_a_band_still_finds_its_members(write_band):
+    gazetteer = load(write_band("Zorvanauts"))
+    assert gazetteer.lookup_ids("zorvanauts") == ("zorvanauts", "tamsin-orrery", "ruben-saltmarsh")
+
+
 def test_a_cast_gets_no_entry(write_band):
     assert "zorvanauts" not in load(write_band("Zorvanauts", "cast")).entries
 
