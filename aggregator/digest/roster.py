@@ -39,20 +39,20 @@ class DayAppearances:
 
 
 @dataclass(frozen=True, slots=True)
-class ShownHeadline:
-    """The ids of a story whose headline a digest shows, and of its event."""
+class ShownStoryIds:
+    """The ids of a story that a digest shows, and of its event."""
 
     story: str
     event: str
 
 
-def list_headlines(edition: Edition) -> list[ShownHeadline]:
+def list_headlines(edition: Edition) -> list[ShownStoryIds]:
     """Return the headlines of an edition's own days, in their order."""
-    headlines = [ShownHeadline(event.lead.id, event.id) for event in edition.events]
-    headlines += [ShownHeadline(brief.id, brief.event) for brief in edition.also]
+    headlines = [ShownStoryIds(event.lead.id, event.id) for event in edition.events]
+    headlines += [ShownStoryIds(brief.id, brief.event) for brief in edition.also]
     for section in edition.extra_sections:
-        headlines += [ShownHeadline(entry.id, entry.event or entry.id) for entry in section.entries]
-    return headlines + [ShownHeadline(brief.id, brief.event) for brief in edition.mentions]
+        headlines += [ShownStoryIds(entry.id, entry.event or entry.id) for entry in section.entries]
+    return headlines + [ShownStoryIds(brief.id, brief.event) for brief in edition.mentions]
 
 
 def build_roster(
@@ -73,7 +73,7 @@ def name_since_midnight(index: Index, edition: Edition) -> Edition:
     if not edition.roster:
         return edition
     headlines = _list_overnight(edition)
-    appearances = _load_appearances(index, edition, [headline.story for headline in headlines])
+    appearances = _load_appearances(index, edition, headlines)
     zone = ZoneInfo(edition.timezone)
     lines = []
     for line in edition.roster:
@@ -108,8 +108,7 @@ def correct_roster(index: Index, original: Edition, corrected: Edition, get_scop
     """
     if not original.roster:
         return corrected
-    headlines = [*list_headlines(original), *_list_overnight(original)]
-    headlines += [ShownHeadline(entry.id, entry.event) for line in original.roster for entry in line.entries]
+    headlines = [*list_headlines(original), *_list_overnight(original), *_list_entry_stories(original)]
     stories = index.get([headline.story for headline in headlines])
     events = {headline.event for headline, story in zip(headlines, stories, strict=True) if story and story.corrections}
     if not events:
@@ -123,24 +122,23 @@ def correct_roster(index: Index, original: Edition, corrected: Edition, get_scop
     return note_stories(index, replace(edition, roster=tuple(lines)), get_scope, last_moment)
 
 
-def _list_overnight(edition: Edition) -> list[ShownHeadline]:
-    return [ShownHeadline(brief.id, brief.event) for brief in edition.since_midnight]
+def _list_overnight(edition: Edition) -> list[ShownStoryIds]:
+    return [ShownStoryIds(brief.id, brief.event) for brief in edition.since_midnight]
+
+
+def _list_entry_stories(edition: Edition) -> list[ShownStoryIds]:
+    return [ShownStoryIds(entry.id, entry.event) for line in edition.roster for entry in line.entries]
 
 
 def _rebuild_entries(index: Index, edition: Edition, events: Collection[str]) -> Edition:
     """Return the edition with new entries for these events, from the stories that it still has of them."""
     headlines = [headline for headline in list_headlines(edition) if headline.event in events]
-    story_ids = {headline.story for headline in headlines}
-    story_ids.update(entry.id for line in edition.roster for entry in line.entries if entry.event in events)
-    appearances = _load_appearances(index, edition, story_ids)
-    # The stories may have moved to other events since, so the digest's own grouping counts.
-    event_ids = {entry.id: entry.event for line in edition.roster for entry in line.entries}
-    event_ids |= {headline.story: headline.event for headline in headlines}
+    quoted = [story for story in _list_entry_stories(edition) if story.event in events]
+    appearances = _load_appearances(index, edition, [*quoted, *headlines])
     lines = []
     for line in edition.roster:
         kept = [entry for entry in line.entries if entry.event not in events]
-        regrouped = [_regroup(each, event_ids) for each in appearances.of_person(line.person)]
-        rebuilt = _build_entries(regrouped, headlines, ZoneInfo(edition.timezone))
+        rebuilt = _build_entries(appearances.of_person(line.person), headlines, ZoneInfo(edition.timezone))
         lines.append(replace(line, entries=(*kept, *rebuilt)))
     return replace(edition, roster=tuple(lines))
 
@@ -150,20 +148,16 @@ def has_words(appearance: Appearance) -> bool:
     return appearance.is_in_headline or bool(_find_sentence(appearance))
 
 
-def _regroup(appearance: Appearance, event_ids: Mapping[str, str]) -> Appearance:
-    """Return an appearance in the event, and under the id, that the digest has for its story."""
-    story = appearance.story
-    shown_id = next(id for id in (story.id, *story.other_ids) if id in event_ids)
-    return replace(appearance, story=replace(story, id=shown_id, cluster=event_ids[shown_id]))
-
-
-def _load_appearances(index: Index, edition: Edition, story_ids: Collection[str]) -> DayAppearances:
-    stories = filter(None, index.get(sorted(story_ids)))
+def _load_appearances(index: Index, edition: Edition, shown: Iterable[ShownStoryIds]) -> DayAppearances:
+    """Return the appearances in these stories. They keep their ids and events, even if they were merged or moved."""
+    event_ids = {each.story: each.event for each in shown}
+    stored = zip(event_ids, index.get(list(event_ids)), strict=True)
+    stories = (replace(story, id=id, cluster=event_ids[id]) for id, story in stored if story)
     return DayAppearances.find(add_stored_publishers(index, stories), [line.person for line in edition.roster])
 
 
 def _build_entries(
-    appearances: Sequence[Appearance], headlines: Sequence[ShownHeadline], zone: ZoneInfo
+    appearances: Sequence[Appearance], headlines: Sequence[ShownStoryIds], zone: ZoneInfo
 ) -> tuple[DigestEntry, ...]:
     """Return the entries of one person. Their own news comes first, and then the stories that say most of them."""
     by_event: dict[str, list[Appearance]] = defaultdict(list)

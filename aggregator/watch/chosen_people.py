@@ -24,6 +24,7 @@ from aggregator.query.parser import ParsedQuery
 from aggregator.query.printed_names import is_removal
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.lookup import resolve_names
+from aggregator.search.name_words import is_ordinary
 from aggregator.search.names import NameRecogniser
 from aggregator.watch.queries import WatchQuery
 
@@ -121,10 +122,19 @@ class _NameReader:
         """Return the person whom a node asks for, or None if it asks for anything else."""
         match node:
             case Words(text, None):
-                return self._read_words(text)
-            case Phrase(text, field=None) if " " in text and (person := self._read_words(text)):
-                return replace(person, printed_names=(text,))
+                return self._read_words(text) or self._read_main_name(text)
+            case Phrase(text, field=None):
+                person = self._read_words(text) if " " in text else self._read_main_name(text)
+                return replace(person, printed_names=(text,)) if person else None
         return _read_unlisted(node)
+
+    def _read_main_name(self, text: str) -> ChosenPerson | None:
+        """Return the listed person with this main name, which the query looks for only as text."""
+        name = key(text)
+        if is_ordinary(name) or all(key(person.name) != name for person in self._gazetteer.find(text)):
+            return None
+        person = choose_listed(self._gazetteer.lookup_ids(text), text, self._gazetteer)
+        return replace(person, printed_names=(text,))
 
     def _read_words(self, text: str) -> ChosenPerson | None:
         if self._recogniser.is_unknown_name(text):

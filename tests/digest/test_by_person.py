@@ -12,6 +12,7 @@ from aggregator.digest.picture import fetch_lead_picture
 from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.index import open_index
 from aggregator.model import Notice, TaggedPerson
+from aggregator.watch.digests import digest_message
 from tests.support.backends import temporary_index
 from tests.support.clients import FRIDAY, NEW, QUIET, SMALL, STAR, STRANGER, Agency, any_of_names, make_news, under
 from tests.support.digests import with_evidence
@@ -225,6 +226,13 @@ def test_the_style_of_a_projects_template_reaches_every_headline(agency):
     add_busy_day(agency)
     agency.add(HORSE, JURY)
     assert {HORSE.title, JURY.title} <= set(xpath(agency.read("html"), "//h2/a/text()"))
+
+
+def test_the_picture_of_a_mail_has_no_fixed_proportions(agency):
+    agency.add(FERRY, HORSE)
+    (picture,) = xpath(digest_message(agency.digest(), picture=b"a photo").html, "//img")
+    assert picture.get("height") is None
+    assert "aspect-ratio" not in picture.get("style")
 
 
 def test_a_chat_and_a_feed_name_the_person(agency):

@@ -13,11 +13,12 @@ from tests.support.durations import DAY
 from tests.support.newsroom import NOON
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
+STAGE_NAME = '[[person]]\nname = "Zorvana"\noccupations = ["singer"]\nfame = 1\n'
 
 
 @pytest.fixture
 def read(config):
-    config.people_file.write_text(PEOPLE + FAMILY, encoding="utf-8")
+    config.people_file.write_text(PEOPLE + FAMILY + STAGE_NAME, encoding="utf-8")
     parser = WatchQueryParser.from_config(config, NOON)
     return lambda query: list_chosen(parser.parse(query), parser.gazetteer(), NOON)
 
@@ -67,6 +68,11 @@ def test_an_unlisted_name_is_chosen_too(read, field, is_about_only):
         ("Ida Umberlow", is_about_only),
         (STAR, is_about_only),
     ]
+
+
+@pytest.mark.parametrize("name", ["Zorvana", '"Zorvana"'])
+def test_a_little_known_name_of_one_word_is_chosen_too(read, name):
+    assert [person.name for person in read(f"{name} OR {STAR}")] == [STAR, "Zorvana"]
 
 
 def change_query(index, query, since):
