@@ -1,11 +1,12 @@
 """Chooses which steps of a running story are shown: on a person's page, and beside an event or a story."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.model import Story
 from aggregator.query.nodes import Exact, all_of
+from aggregator.ranking.developments import is_reversal
 from aggregator.ranking.events import NOT_WITHDRAWN
 from aggregator.ranking.turns import classify_turn
 from aggregator.ranking.weight import is_major_news
@@ -28,16 +29,20 @@ class RunningStory:
     lines: Sequence[EventLine]
 
 
-def choose_folded_steps(cards: Sequence[EventCard], stories: Mapping[str, Story], people: Collection[str]) -> set[str]:
+def choose_folded_steps(
+    cards: Sequence[EventCard], stories: Mapping[str, Story], people: Collection[str], further: Iterable[Story] = ()
+) -> set[str]:
     """Return the events of a thread that a person's page folds away.
 
     The first card and the SHOWN_STEPS others with most outlets stay, and so does all major news. So does each step
     that may deny, settle or take back one that stays, because a reader must not be left with outdated news.
 
     cards: newest first. stories: the story of each card, by the id of its event. people: the person's ids.
+    further: the stories that the page shows further down, which may be steps of the same thread.
     """
     by_outlets = sorted(cards[1:], key=lambda card: -card.other_outlets)
     visible = [stories[card.id] for card in (cards[0], *by_outlets[:SHOWN_STEPS])]
+    visible += [story for story in further if story.thread == cards[0].thread]
     folded = set()
     for card in sorted(by_outlets[SHOWN_STEPS:], key=lambda card: stories[card.id].time):
         story = stories[card.id]
@@ -64,10 +69,10 @@ def load_running_story(thread_id: str | None, event_id: str, outlets: OutletFilt
 
 
 def _may_answer(card: EventCard, story: Story, earlier: Sequence[Story]) -> bool:
-    """Within one running story, a denial probably answers an earlier step. In doubt, the step is shown."""
+    """Within one running story, a denial or an outcome probably answers an earlier step. In doubt, it is shown."""
     if not earlier:
         return False
-    if has_wording(story.title, "denial") or card.caveats.objections:
+    if has_wording(story.title, "denial") or is_reversal(story.title) or card.caveats.objections:
         return True
     return any(classify_turn(story, shown) for shown in earlier)
 

@@ -59,6 +59,16 @@ def test_major_news_and_a_step_that_answers_a_visible_one_are_never_folded(index
     assert list_deeds(page, ".rail details h3") == ["wears a hat"]
 
 
+def test_a_step_that_answers_an_older_main_event_is_not_folded(index):
+    outings = [story for n in range(20) for story in make_event(f"walk{n}x", f"walks along canal {n}", n + 1)]
+    answer = make_event("answer", "denies fraud", 19.5)
+    page = get_page(
+        load(index, *outings, *answer, *make_event("suit", "sued for fraud", 90, 4)), f"/celebrities/{ODALYS.id}"
+    )
+    assert list_deeds(page, "[aria-labelledby=main-events] h3") == ["sued for fraud"]
+    assert list_deeds(page, ".rail > article h3")[-1] == "denies fraud"
+
+
 @pytest.mark.parametrize("path", ["/clusters/plan0", "/stories/plan1"])
 def test_the_sidebar_has_the_newest_and_the_largest_other_events(index, path):
     page = get_page(load(index, *TOUR), path)
