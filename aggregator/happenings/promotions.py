@@ -70,7 +70,7 @@ def discloses_commission(paragraph: str) -> bool:
 
 def discloses_sponsor(paragraph: str) -> bool:
     """Whether a paragraph begins with a sentence such as "This post is sponsored by Dozewell"."""
-    opening = paragraph[:MAX_OPENING_CHARS].lower().replace("’", "'").lstrip("*([ ")
+    opening = paragraph[:MAX_OPENING_CHARS].lower().replace("’", "'").lstrip("*([ ").removeprefix("disclosure: ")
     return _pattern("sponsored opening").match(opening) is not None
 
 

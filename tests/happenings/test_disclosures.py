@@ -48,7 +48,8 @@ def test_a_french_section_of_deals_is_shopping() -> None:
     [
         ("This post is sponsored by Dozewell.", "sponsored"),
         ("*This article was paid for by Dozewell. All opinions are my own, and I sleep on one of them.", "sponsored"),
-        ("This is a sponsored post.", "sponsored"),
+        ("Disclosure: This is a sponsored post.", "sponsored"),
+        ("This story was paid for by a tabloid, she told the court.", None),
         ("This festival is sponsored by a maker of mattresses.", None),
         ("This post is not sponsored by anybody.", None),
         ("“This post is sponsored by my mother,” she joked.", None),

@@ -20,7 +20,8 @@ MAX_TEXTS_AFTER = 6
 MAX_ANCESTORS = 2
 ADVERTISEMENT_CLASS = re.compile(r"\bcta-card\b")  # Ghost's "call to action", which may also open a post
 WORD = re.compile(r"[^\W\d_]{2}")
-BYLINE_OR_DATE = re.compile(r"^[Bb]y(?:$| [A-Z])|^.{0,30}\b(?:20\d\d|ago|min read)$")
+BYLINE_PART = re.compile(r"^[Bb]y(?:$| [A-Z])|^Share$|^.{0,20}\b\d\d?\b.{0,15}\b(?:20\d\d|ago|min read)$")
+SLOT_AFTER_LABEL = r"(?:\s{0,200}</(?:p|span|b|strong|small|div|h\d)>)?\s{0,200}<(?:iframe|script)"
 IS_AUTHOR = "@rel='author' or contains(@class, 'author') or contains(@href, 'author')"
 TEXTS_WITHOUT_BYLINE = etree.XPath(f".//text()[not(parent::time or parent::*[{IS_AUTHOR}])]")
 
@@ -30,7 +31,7 @@ def is_sponsored(reading: Reading) -> bool:
     entry = reading.page.headline
     if SPONSORED_TYPE in declared_types(reading) or (entry and is_sponsored_label(entry.section)):
         return True
-    return any(is_sponsored_label(text) or discloses_sponsor(text) for text in _texts_around_headline(reading))
+    return any(map(_is_label, _texts_around_headline(reading)))
 
 
 def _texts_around_headline(reading: Reading) -> list[str]:
@@ -46,55 +47,80 @@ def _texts_around_headline(reading: Reading) -> list[str]:
             before += reversed([*filter(None, map(str.strip, sibling.itertext()))])
         for sibling in islice(element.itersiblings(), MAX_TEXTS_AFTER):
             texts = islice(filter(None, map(str.strip, sibling.itertext())), MAX_TEXTS_AFTER)
-            after += ("" if _labels_advertisement(text, sibling, reading.page.url) else text for text in texts)
+            after += ("" if _labels_advertisement(text, sibling, reading) else text for text in texts)
     return before[:MAX_TEXTS_BEFORE] + after[:MAX_TEXTS_AFTER]
 
 
-def _labels_advertisement(text: str, section: html.HtmlElement, url: str) -> bool:
+def _is_label(text: str) -> bool:
+    return is_sponsored_label(text) or discloses_sponsor(text)
+
+
+def _labels_advertisement(text: str, section: html.HtmlElement, reading: Reading) -> bool:
     """Whether a text is the label of a box inside the story. section: the element below the headline that has it.
 
     A label that stands alone, or with a byline, is that of the story.
     """
-    if not is_sponsored_label(text):
+    if not _is_label(text):
         return False
     label = next((element for element in section.iter() if (element.text or "").strip() == text), section)
-    inner_boxes = list(takewhile(lambda box: box is not section, (label, *label.iterancestors())))
-    if " " not in text and any(map(_may_head_empty_slot, inner_boxes)):
+    boxes = [*takewhile(lambda box: box is not section, (label, *label.iterancestors())), section]
+    if any(ADVERTISEMENT_CLASS.search(box.get("class", "")) for box in boxes):
         return True
-    return any(_is_advertisement(box, text, url) for box in (*inner_boxes, section))
+    for box in boxes:
+        if not _interrupts_text(box):
+            continue
+        is_bare_word_in_body = " " not in text and box is not section
+        if is_bare_word_in_body or _precedes_slot(text, reading) or _has_more_than_label(box, text):
+            return True
+    return any(_makes_offer(box, text, reading.page.url) for box in boxes)
 
 
-def _may_head_empty_slot(box: html.HtmlElement) -> bool:
-    """Whether a bare "Sponsored" stands in the middle of the text, where a script adds the advertisement."""
-    previous = box.getprevious()
-    follows_standfirst = previous is not None and is_marked_as_standfirst(previous)
-    return _interrupts_text(box) and not follows_standfirst
+def _interrupts_text(box: html.HtmlElement) -> bool:
+    """Whether a box follows a paragraph that is not marked as the standfirst, and the text goes on after it."""
+    preceding = (other for other in box.itersiblings("p", preceding=True) if not is_marked_as_standfirst(other))
+    return any(map(_is_sentence, preceding)) and _precedes_text(box)
 
 
-def _is_advertisement(box: html.HtmlElement, label: str, url: str) -> bool:
-    """Whether a box with this label has an advertiser's content, and the story's text goes on after it."""
-    if ADVERTISEMENT_CLASS.search(box.get("class", "")):
-        return True
-    texts = [text.strip() for text in cast(list[str], TEXTS_WITHOUT_BYLINE(box)) if WORD.search(text)]
-    other_texts = [text for text in texts if text != label and not BYLINE_OR_DATE.search(text)]
-    has_link = any(_leads_off_site(link, url) for link in box.iter("a"))
-    if _interrupts_text(box):
-        has_slot = box.find(".//ins") is not None  # which a script fills
-        return bool(other_texts) or has_link or has_slot
-    # Before the first paragraph, a box with less may be the story's header, or a note on its sponsor.
-    has_offer = texts[:1] == [label] and has_link and any(map(ends_sentence, other_texts))
-    return has_offer and not is_marked_as_story(box) and any(map(_is_sentence, box.itersiblings("p")))
+def _precedes_text(box: html.HtmlElement) -> bool:
+    return any(map(_is_sentence, box.itersiblings("p")))
+
+
+def _precedes_slot(label: str, reading: Reading) -> bool:
+    """Whether a frame or a script follows the label. The tree has neither, so this looks at the markup."""
+    return re.search(re.escape(label) + SLOT_AFTER_LABEL, reading.text) is not None
+
+
+def _has_more_than_label(box: html.HtmlElement, label: str) -> bool:
+    """Whether a box has an advertiser's text, or an element without text: a banner, or a slot that a script fills."""
+    if box.tag == "p":  # the sentence of a label may have a link to the sponsor
+        return False
+    elements = (element for element in box.iterdescendants() if element.tag not in ("br", "hr"))
+    return bool(_list_other_texts(box, label)) or any(not element.text_content().strip() for element in elements)
+
+
+def _makes_offer(box: html.HtmlElement, label: str, url: str) -> bool:
+    """Whether a box above the text is plainly an advertisement. With less, it may be a byline with a sponsor's logo."""
+    if box.tag == "p" or is_marked_as_story(box) or not _precedes_text(box):
+        return False
+    if not box.text_content().strip().startswith(label):
+        return False
+    texts = _list_other_texts(box, label)
+    offers = (link for link in box.iter("a") if link.text_content().strip() in texts and _leads_off_site(link, url))
+    has_sentence = any(map(ends_sentence, texts))
+    has_link = next(offers, None) is not None
+    follows_standfirst = any(map(_is_sentence, box.itersiblings("p", preceding=True)))
+    return (has_sentence or has_link) if follows_standfirst else (has_sentence and has_link)
+
+
+def _list_other_texts(box: html.HtmlElement, label: str) -> list[str]:
+    """The texts in a box apart from its label, a byline and a date."""
+    texts = (text.strip() for text in cast(list[str], TEXTS_WITHOUT_BYLINE(box)) if WORD.search(text))
+    return [text for text in texts if text != label and not BYLINE_PART.search(text)]
 
 
 def _leads_off_site(link: html.HtmlElement, url: str) -> bool:
     target = join_url(url, link.get("href", ""))
     return find_domain(target) not in ("", find_domain(url))
-
-
-def _interrupts_text(box: html.HtmlElement) -> bool:
-    """Whether a box follows a paragraph, and the text goes on after it."""
-    preceding, following = box.itersiblings("p", preceding=True), box.itersiblings("p")
-    return any(map(_is_sentence, preceding)) and any(map(_is_sentence, following))
 
 
 def _is_sentence(paragraph: html.HtmlElement) -> bool:

@@ -43,3 +43,31 @@ def test_an_advertisement_does_not_make_the_story_sponsored(markup: str) -> None
 )
 def test_a_label_above_the_text_does(markup: str) -> None:
     assert extract_story(markup).promotion == "sponsored"
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        "<p>Sponsored Content</p><div id='slot'></div>",
+        "<p>Sponsored Content</p><iframe src='https://ads.example/'></iframe>",
+        "<p>Sponsored by Rock</p><a href='/out/1'><img src='/banner.png'></a>",
+        "<p>Sponsored by Rock</p><p>Best water of 2027</p>",
+        "<p>This content is sponsored by Rock.</p><p>Drink it today.</p>",
+    ],
+)
+def test_any_content_beside_a_label_in_the_text_is_an_advertisement(content: str) -> None:
+    assert extract_story(make_article("", before=f"{LEAD}<div>{content}</div>{BODY}")).promotion is None
+
+
+@pytest.mark.parametrize(
+    ("beside", "promotion"),
+    [
+        ("<a href='https://shop.example/'><img src='/logo.png'></a>", "sponsored"),
+        ("<span>Ida Falk</span> <a href='https://social.example/'>Share</a>", "sponsored"),
+        ("<p>Drink it today.</p>", None),
+        ("<a href='https://shop.example/'>Shop now</a>", None),
+    ],
+)
+def test_below_a_standfirst_only_an_offer_makes_it_an_advertisement(beside: str, promotion: str | None) -> None:
+    top = f"<p class='standfirst'>She sleeps well.</p><div><b>Sponsored by Rock</b>{beside}</div>"
+    assert extract_story(make_article("", before=top + BODY)).promotion == promotion
