@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection, Mapping, Sequence
-from itertools import combinations, dropwhile, islice
+from itertools import combinations, dropwhile, islice, takewhile
 from typing import Any, cast
 from unicodedata import normalize
 from urllib.parse import urlsplit
@@ -23,7 +23,9 @@ VISIBLE_PIECES = etree.XPath(f".//text()[not(ancestor::button or ancestor::span[
 EMPHASIS_TAGS = ("em", "i", "b", "strong", "cite", "q")  # part of the title, never a kicker
 MAX_TITLE_CHARS = 400
 MAX_TITLE_PARTS = 8
-MAX_HEADINGS_BELOW_BANNER = 10  # a sidebar may stand between the banner and the story
+MAX_ELEMENTS_BELOW_BANNER = 30  # headings and paragraphs; a sidebar may stand between the banner and the story
+MAX_BANNER_WORDS = 6
+MAX_TAGLINE_WORDS = 20  # of a paragraph below a banner; a longer one is the story, and later headings divide it
 MAX_HOME_LINKS = 60  # the link with the site's name is among the first of a page
 MIN_SITE_PREFIX_CHARS = 8  # a shorter name before a colon may be a word of the title
 MIN_HEADLINE_WORDS = 4  # a shorter heading may be a kicker or a section's name
@@ -154,13 +156,21 @@ def _strip_section(title: str, headline_key: str) -> str:
 def _skip_banner(reading: Reading, h1: html.HtmlElement, window: str) -> html.HtmlElement:
     """The heading that <title> confirms, if the <h1> is only a banner above it, such as "Blog". Otherwise the <h1>."""
     confirmed = _main_runs(window) - site_names(reading) - {""}
-    if comparison_key(heading_text(h1)) in confirmed:
+    # A theme may mark its banner as a headline in microdata, but puts it into no other metadata.
+    declared = {comparison_key(title.value) for title in reading.structured.titles if title.source != "microdata"}
+    if comparison_key(heading_text(h1)) in confirmed | declared:
         return h1
-    from_h1 = dropwhile(lambda heading: heading is not h1, reading.tree.iter("h1", "h2", "h3"))
-    for heading in islice(from_h1, 1, 1 + MAX_HEADINGS_BELOW_BANNER):
+    from_h1 = dropwhile(lambda element: element is not h1, reading.tree.iter("h1", "h2", "h3", "p"))
+    before_text = takewhile(lambda element: not _is_story_text(element), islice(from_h1, 1, MAX_ELEMENTS_BELOW_BANNER))
+    for heading in (element for element in before_text if element.tag != "p"):
         if comparison_key(heading_text(heading)) in confirmed and _is_banner_above(h1, heading):
             return heading
     return h1
+
+
+def _is_story_text(element: html.HtmlElement) -> bool:
+    is_paragraph = element.tag == "p" and count_words(heading_text(element)) > MAX_TAGLINE_WORDS
+    return is_paragraph and not is_outside_story(element)
 
 
 def _is_banner_above(h1: html.HtmlElement, heading: html.HtmlElement) -> bool:
@@ -172,7 +182,8 @@ def _is_banner_above(h1: html.HtmlElement, heading: html.HtmlElement) -> bool:
     words, heading_words = _words(heading_text(h1)), _words(heading_text(heading))
     if article is None:
         return len(words) < MIN_HEADLINE_WORDS <= len(heading_words)
-    return 2 * len(words & heading_words) <= len(words) or len(words) == 1
+    has_other_topic = 2 * len(words & heading_words) <= len(words) or len(words) == 1
+    return has_other_topic and len(words) <= MAX_BANNER_WORDS
 
 
 def _title_parts(window: str) -> list[str]:

@@ -135,8 +135,9 @@ def test_a_heading_that_the_window_title_confirms_beats_a_banner(banner: str, he
         "<h1>Lamp Sold</h1><h2>{}</h2>",
         "<article><header><h1>Lamp Sold</h1></header><div><h2>{}</h2></div></article>",
         "<h1>Lamp Sold</h1><div class='related'><h2>{}</h2></div>",
+        f"<h1>Lamp Sold</h1><article>{BODY}<h2>{{}}</h2></article>",
     ],
-    ids=["standfirst", "in the article", "teaser"],
+    ids=["standfirst", "in the article", "teaser", "subheading"],
 )
 def test_a_short_headline_is_no_banner(body: str) -> None:
     window = "The Oldest Lamp in the Harbour Has a New Owner"

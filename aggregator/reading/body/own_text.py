@@ -22,12 +22,13 @@ from aggregator.reading.markup.names import boilerplate_name, is_marked_as_stand
 
 MIN_TEASERS = 2  # a single link above a paragraph may be a "read also" in the story
 CARD_TAGS = frozenset({"article", "li"})  # of which a row holds one teaser each, however long that is
+CROSS_REFERENCE = re.compile(r"(?:read (?:more|also|next)|see also|related)\s*[:–—-]\s*\w", re.I)  # inside a story
 POST_CLASS = re.compile(r"(?:entry|post)-content")  # in WordPress's themes, many of which have no <article>
 
 
 @dataclass(frozen=True, slots=True)
 class OwnText:
-    """post: the headline's <article>, or else the box that is marked as its content. first: its first sentence."""
+    """post: the headline's <article>, or else the box that is marked as its content. first: its first paragraph."""
 
     post: DomNode
     first: Block
@@ -38,9 +39,11 @@ def find_own_text(blocks: Sequence[Block], headline: DomNode) -> OwnText | None:
     headline_path = set(headline.path())
     article = next((node for node in headline.path() if node.tag == "article"), None)
     for block in dropwhile(lambda block: headline not in block.node.path(), blocks):
-        if not _is_sentence(block) or headline in block.node.path():
-            continue
         boxes = list(takewhile(lambda node: node not in headline_path, block.node.path()))
+        is_paragraph = block.node.tag == "p" and block.link_density <= TEASER_LINK_DENSITY
+        is_text = _is_sentence(block) or (is_paragraph and any(map(_is_post_content, boxes)))
+        if not is_text or headline in block.node.path():
+            continue
         is_in_header = any(node.tag == "header" for node in block.node.path())
         if is_in_header or any(map(_is_no_text, boxes)):
             continue
@@ -86,6 +89,8 @@ def _is_no_text(node: DomNode) -> bool:
 
 
 def _is_teaser_link(block: Block) -> bool:
+    if CROSS_REFERENCE.match(block.text):
+        return False
     return is_linked_heading(block) or leads_to_story(block)
 
 
@@ -96,7 +101,8 @@ def _is_excerpt(block: Block) -> bool:
 def _is_led_by_link(blocks: Sequence[Block]) -> bool:
     """Return whether the prose of a box follows a link, or ends with "Read more"."""
     before_link = takewhile(lambda block: not _is_teaser_link(block), blocks)
-    return not any(map(_is_sentence, before_link)) or bool(READ_MORE.match(blocks[-1].text))
+    ends_with_link = _is_teaser_link(blocks[-1]) and READ_MORE.match(blocks[-1].text) is not None
+    return ends_with_link or not any(map(_is_sentence, before_link))
 
 
 def _is_in_story_box(teaser: DomNode, kept: set[DomNode]) -> bool:

@@ -72,7 +72,7 @@ class DateLine:
     """An unparsed date.
 
     confidence: that it is the publication date, 0..1. is_updated: it is labelled as the date of an update.
-    is_sole: nothing but a label is beside it.
+    is_sole: nothing but a label is beside it. is_published: it is labelled as the date of publication.
     """
 
     expression: str
@@ -80,6 +80,7 @@ class DateLine:
     confidence: float
     is_updated: bool = False
     is_sole: bool = False
+    is_published: bool = False
 
 
 class _DateInText(NamedTuple):
@@ -155,7 +156,8 @@ def _to_dateline(date: _DateInText, holder: html.HtmlElement, index: int, outlin
         confidence = SIDEBAR_CONFIDENCE
     elif is_updated or not is_near:
         confidence -= PENALTY
-    return DateLine(date.expression, source, confidence, is_updated, date.is_sole)
+    is_published = PUBLISHED_LABEL.search(date.label) is not None
+    return DateLine(date.expression, source, confidence, is_updated, date.is_sole, is_published)
 
 
 def _dates_in_text(element: html.HtmlElement, holder: html.HtmlElement, text: str) -> Iterator[_DateInText]:

@@ -143,8 +143,10 @@ def _is_possible(when: datetime, reading: Reading) -> bool:
 
 def _is_day_of_something_else(line: DateLine, date: ParsedDate, reading: Reading) -> bool:
     """Whether a day without a year is far from the feed's time. A coming show would be read as one of last year."""
+    if line.is_published or not DATE_WITHOUT_YEAR.fullmatch(line.expression):
+        return False
     listed = find_feed_time(reading)
-    if listed is None or not _is_possible(listed, reading) or not DATE_WITHOUT_YEAR.fullmatch(line.expression):
+    if listed is None or not _is_possible(listed, reading):
         return False
     is_later_update = line.is_updated and date.when > listed
     return abs(date.when - listed) > MAX_FEED_DISTANCE and not is_later_update

@@ -57,3 +57,17 @@ def test_a_story_that_goes_on_outside_the_article_stays_whole(layout):
 def test_a_list_story_may_follow_an_article_that_has_only_a_standfirst(top):
     body = read_body(f"<article>{top}</article><div>{make_teasers('<h2>{}</h2><p>{}</p>', sentences=3)}</div>")
     assert all(EXCERPT.format(number).strip() in body for number in range(5))
+
+
+@pytest.mark.parametrize("ending", [":", " 😍", ""])
+def test_a_post_need_not_end_with_a_full_stop(ending):
+    text = TEXT.removesuffix(".") + ending
+    assert read_body(POSTS["article"].replace(TEXT, text) + BOXES["long cards"]) == text
+
+
+@pytest.mark.parametrize("part", ["<div>{link}<p>{text}</p></div>", "<p>{text}</p>{link}"])
+def test_links_to_other_stories_do_not_make_teasers_of_its_paragraphs(part):
+    link = "<p><a href='/quay'>Read more: New plans for the quay</a></p>"
+    rest = "".join(part.format(link=link, text=text) for text in PARAGRAPHS)
+    body = read_body(f"{POSTS['bare article']}<div>{rest}</div>")
+    assert all(paragraph in body for paragraph in PARAGRAPHS)

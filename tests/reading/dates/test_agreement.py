@@ -53,3 +53,8 @@ def test_a_day_without_a_year_loses_to_a_feed_that_is_weeks_away() -> None:
 
 def test_the_day_of_an_event_is_no_date_of_publication() -> None:
     assert extract_story(make_article(before="<span class='event-date'>Tue 2 February</span>"), URL).published is None
+
+
+def test_a_day_that_is_labelled_as_the_publication_beats_a_feed_that_dates_the_story_again() -> None:
+    markup = make_article(before="<p class='date'>Posted September 26</p>")
+    assert extract_story(markup, URL, listed=utc(2026, 11, 20, 15)).published == utc(2026, 9, 26)
