@@ -341,6 +341,7 @@ ARCHIVE_LINK = '<a href="/blog">Archive</a>'
         ((5, 6), (5, 6, 2, 1), {2: True, 1: True}),
         ((8, 6), (8, 7, 6, 5, 2), {8: False, 7: False, 2: True}),
         ((6, 9), (6, 9, 8, 7), {9: False, 8: False, 7: False}),  # 6 is pinned
+        ((6, 5), (1, 5, 6, 7), {1: False, 7: False}),  # the oldest comes first
         ((9, 8), (9, 8, 7), {9: False, 8: False, 7: False}),
     ],
 )

@@ -30,6 +30,9 @@ class FullList:
         known_positions = [position for position, url in enumerate(urls) if url not in new_urls]
         if not known_positions:
             return []
+        # The newest post is known or on the home page, so this list begins with the oldest, or has no order.
+        if urls[0] in new_urls and urls[0] not in self.found_elsewhere:
+            return []
         below = urls[known_positions[-1] + 1 :]
         # A post that is new on the home page stands below the known one, so that one is pinned, and tells nothing.
         if not self.found_elsewhere.isdisjoint(below):
