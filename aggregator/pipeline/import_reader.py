@@ -133,8 +133,8 @@ class ImportReader:
     def _outline(self, fields: Mapping[str, Any]) -> RecordOutline:
         values = map_fields(fields)
         url = values["url"] or fields.get(self._url_column) or ""
-        text_chars = len(str(values["body"] or ""))
-        return RecordOutline(normalise_url(str(url)), text_chars, bool(values["published"]), str(values["title"]))
+        text = str(values["body"] or "")
+        return RecordOutline(normalise_url(str(url)), len(text), bool(values["published"]), str(values["title"]), text)
 
 
 def _unwrap_single(value: Any) -> Any:

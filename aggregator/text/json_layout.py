@@ -9,7 +9,7 @@ from typing import Any
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
 MAX_TEASER_SHARE = 0.5  # of the text of its story
-SIDE_LIST_NAME = re.compile(r"(?:revision|version|history|autosave|draft|comment|repl(?:y|ie))s?$", re.IGNORECASE)
+SIDE_LIST_NAME = re.compile(r"(?:revision|version|history|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$", re.I)
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
 
@@ -22,6 +22,7 @@ class RecordOutline:
     text_chars: int = 0
     has_date: bool = False
     title: str = ""
+    text: str = ""
 
 
 Outline = Callable[[Mapping[str, Any]], RecordOutline]
@@ -185,6 +186,10 @@ def _choose_owner(records: list[tuple[_DocumentPart, RecordOutline]], main: _Doc
 
 
 def _is_teaser_of(record: RecordOutline, story: RecordOutline) -> bool:
+    start = record.text.removesuffix("...").rstrip(" […]")
+    is_cut_off = start != record.text or start[-1:].isalnum()  # a post that has lost a paragraph ends with a full stop
+    if is_cut_off and record.text_chars < story.text_chars and story.text.startswith(start):
+        return True
     is_much_shorter = record.text_chars < MAX_TEASER_SHARE * story.text_chars
     return is_much_shorter and (record.title == story.title or not record.text_chars)
 

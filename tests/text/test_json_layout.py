@@ -12,7 +12,8 @@ STORIES = [BOAT | {"body": "It sank at noon."}, JURY | {"body": "It met at noon.
 
 
 def outline(fields):
-    return RecordOutline(fields.get("url", ""), len(fields.get("body", "")), "date" in fields, fields.get("title"))
+    text = fields.get("body", "")
+    return RecordOutline(fields.get("url", ""), len(text), "date" in fields, fields.get("title"), text)
 
 
 def find(document):
@@ -119,3 +120,8 @@ def test_a_revision_or_a_comment_does_not_replace_its_post(name, record, count):
     records, notes = find({name: [record] * count, "posts": STORIES})
     assert records == STORIES
     assert "not used" in notes
+
+
+@pytest.mark.parametrize("body", ["It sank at", "It sank at […]", "It sank at..."])
+def test_the_start_of_a_story_is_its_teaser_under_any_headline(body):
+    assert find({"items": STORIES, "latest": [BOAT | {"title": "Sunk", "body": body}] * 3})[0] == STORIES
