@@ -6,6 +6,7 @@ joins that person's lighter news of the same day, however many outlets have that
 
 import re
 from collections.abc import Sequence
+from itertools import takewhile
 
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import is_english_or_unknown
@@ -15,7 +16,7 @@ from aggregator.ranking.member import Member
 from aggregator.ranking.reversals import negates
 from aggregator.ranking.undoing import refutes_grave_news, undoes
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.ranking.wording import Wording, has_wording, stems
+from aggregator.ranking.wording import Wording, find_wording, has_wording, stems
 
 MIN_SHARED_WORDS = 2  # of a later headline with the text of the news; it may have one by chance
 _HEARSAY = re.compile(r"\b(?:reportedly|allegedly)\b", re.IGNORECASE)
@@ -31,7 +32,8 @@ def find_short_major_news(lead: Member, stories: Sequence[Member], language: str
         return None
     reports = _find_hidden_reports(lead, stories)
     if not reports:
-        return None
+        is_short_news = _is_short(lead) and lead.is_major_news and "death" not in lead.happenings
+        return _find_clearing(_find_later_stories([lead], stories)) if is_short_news else None
     news = _choose_report(reports)
     if _answers(lead, news) or _is_taken_back(news, stories):
         return None
@@ -40,7 +42,7 @@ def find_short_major_news(lead: Member, stories: Sequence[Member], language: str
     later = _find_later_stories(reports, stories)
     if lead in later and _follows_up(lead, news):
         return None
-    return next((story for story in later if _reports_clearing(story)), news)
+    return _find_clearing(later) or news
 
 
 def _find_hidden_reports(lead: Member, stories: Sequence[Member]) -> list[Member]:
@@ -94,9 +96,17 @@ def _follows_up(later: Member, news: Member) -> bool:
     return shared_with_headline >= MIN_SHARED_WORDS or (is_retold and (shared_with_headline > 0 or not details))
 
 
+def _find_clearing(later: Sequence[Member]) -> Member | None:
+    """Return the newest headline such as "Quill cleared by police", unless "Quill charged" has come since."""
+    since_charge = takewhile(lambda story: not has_wording(story.title, "charge"), later)
+    return next(filter(_reports_clearing, since_charge), None)
+
+
 def _reports_clearing(story: Member) -> bool:
-    """Return whether a headline says that somebody is in the clear, as "Quill cleared by police" does."""
-    return has_wording(story.title, "clearing")
+    """Return whether a headline has a clearing as a fact. "Quill not cleared" and "Quill's son cleared" don't."""
+    title = story.title.lower().replace("’", "'")
+    beginnings = (title[: cue.start()].rstrip() for cue in find_wording(title, "clearing"))
+    return any(not has_wording(words, "unreal") and "'s " not in words for words in beginnings)
 
 
 def _states_major_news(story: Member) -> bool:

@@ -108,3 +108,16 @@ def test_a_clearing_leads_before_lighter_news():
 def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
     arrest = report_text("Zora Quill arrested", 1, FACTS, None)
     assert choose_headline([arrest, report_text(MEDAL, 2, f"She got the medal. {FACTS}")], "en") == arrest
+
+
+@pytest.mark.parametrize(
+    ("later", "lead"),
+    [
+        (["Zora Quill cleared by police"], "Zora Quill cleared by police"),
+        (["Zora Quill could be cleared by police"], "Zora Quill arrested"),
+        (["Zora Quill's son cleared by police"], "Zora Quill arrested"),
+    ],
+)
+def test_a_clearing_replaces_a_short_arrest_that_leads_by_the_usual_rules(later, lead):
+    titles = ["Zora Quill arrested", *later]
+    assert choose_headline([report(title, hour, "en") for hour, title in enumerate(titles)], "en").title == lead
