@@ -54,7 +54,7 @@ def find_turn(story: Story, known: Iterable[Story], earlier: Sequence[Story] = (
     known: the stories whose headlines the reader has had, of any event and in any order.
     earlier: other stories from before these. What they report already, the known ones may say in other words.
     """
-    if not _may_turn(story):
+    if not may_turn(story):
         return None
     related = _list_related(story, known)
     by_event = group_by_event(related)
@@ -78,7 +78,7 @@ def classify_turn(later: Story, shown: Story, earlier: Sequence[Story] = ()) -> 
     earlier: the stories of the event before *shown*.
     """
     later, shown = with_english_topics(later), with_english_topics(shown)
-    if not _may_turn(later) or not is_same_language(later, shown) or not is_plain_report(later):
+    if not may_turn(later) or not is_same_language(later, shown) or not is_plain_report(later):
         return None
     if confirms_after_all(later, shown):
         return "confirmed"
@@ -109,7 +109,7 @@ def drop_earlier_arrests(stories: Iterable[Story], latest: Story) -> list[Story]
     return [story for story in stories if story.time >= latest.time or story.event_id == latest.event_id]
 
 
-def _may_turn(story: Story) -> bool:
+def may_turn(story: Story) -> bool:
     """Return False for a headline that lacks the words of every rule. That spares most stories all comparisons."""
     if not DISTINCT_HAPPENINGS.isdisjoint(story.happenings):
         return True

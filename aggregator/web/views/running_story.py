@@ -3,12 +3,12 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
+from aggregator.happenings.detect import with_english_topics
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.model import Story
 from aggregator.query.nodes import Exact, all_of
-from aggregator.ranking.developments import is_reversal
 from aggregator.ranking.events import NOT_WITHDRAWN
-from aggregator.ranking.turns import classify_turn
+from aggregator.ranking.turns import classify_turn, may_turn
 from aggregator.ranking.weight import is_major_news
 from aggregator.ranking.wording import has_wording
 from aggregator.service.context import AppContext
@@ -69,12 +69,12 @@ def load_running_story(thread_id: str | None, event_id: str, outlets: OutletFilt
 
 
 def _may_answer(card: EventCard, story: Story, earlier: Sequence[Story]) -> bool:
-    """Within one running story, a denial or an outcome probably answers an earlier step. In doubt, it is shown."""
+    """Within one running story, a denial probably answers an earlier step. In doubt, the step is shown."""
     if not earlier:
         return False
-    if has_wording(story.title, "denial") or is_reversal(story.title) or card.caveats.objections:
+    if has_wording(story.title, "denial") or card.caveats.objections:
         return True
-    return any(classify_turn(story, shown) for shown in earlier)
+    return may_turn(with_english_topics(story)) and any(classify_turn(story, shown) for shown in earlier)
 
 
 def _rank_events(context: AppContext, thread_id: str) -> tuple[list[str], list[str]]:
