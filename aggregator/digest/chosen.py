@@ -21,12 +21,14 @@ class ChosenPerson:
     ids: the tags that stand for them, which include those of a group's members. An unlisted person has none.
     printed_names: the names that the digest's query also looks for as text.
     is_about_only: the query asks for stories about them, and not for those that only mention them.
+    own_band: the id, if it is a band of the project's own. See `list_series_ids`.
     """
 
     name: str
     ids: tuple[str, ...] = ()
     printed_names: tuple[str, ...] = ()
     is_about_only: bool = False
+    own_band: str = ""
 
     def overlaps(self, other: "ChosenPerson") -> bool:
         """Return whether both are the same person, or one is a group that has the other."""
@@ -63,7 +65,14 @@ def choose_listed(ids: Sequence[str], typed_name: str, gazetteer: Gazetteer) -> 
     groups = (group for group in gazetteer.groups if people.keys() - {group.id} == set(group.members))
     group_names = {key(alias.text): group.name for group in groups for alias in group.aliases}
     name = group_names.get(key(typed_name)) or next(iter(group_names.values()), typed_name)
-    return ChosenPerson(name, tuple(ids))
+    own_band = next(filter(gazetteer.own_band_members, ids), "")
+    return ChosenPerson(name, tuple(ids), own_band=own_band)
+
+
+def list_series_ids(ids: Iterable[str], people: Iterable[ChosenPerson]) -> tuple[str, ...]:
+    """Return the ids after which a digest's files are named. Scripts know an own band's files by its members alone."""
+    bands = {person.own_band for person in people}
+    return tuple(id for id in ids if id not in bands)
 
 
 def sort_chosen(people: Iterable[ChosenPerson]) -> tuple[ChosenPerson, ...]:

@@ -154,7 +154,7 @@ class DigestFolder:
         if form is None or file.name != file_name(edition, form):
             return None
         query = self._watch_queries.get(edition.watch, "")
-        store = DigestStore(file.parent, edition.timezone, edition.people, (edition.watch, query))
+        store = DigestStore(file.parent, edition.timezone, edition.series_ids, (edition.watch, query))
         source = FileSource(edition, form, query if store.is_of_series(path) else "", language="")
         return TracedFile(file, source, path)
 
