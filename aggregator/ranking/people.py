@@ -7,6 +7,7 @@ from datetime import datetime
 from aggregator.happenings.news import title_mentions
 from aggregator.index import Index, Search
 from aggregator.model import Person, Story
+from aggregator.people.english import BAND_ROLES
 from aggregator.query.analysis import split_words, stems
 from aggregator.query.nodes import Everything, Exact, Node, Words, all_of, any_of
 from aggregator.ranking.events import WeightedEvent
@@ -40,13 +41,21 @@ def headline_names(story: Story, people: Collection[str]) -> bool:
 def headline_describes(story: Story, people: Collection[str]) -> bool:
     """Whether a story is about one of these people, and its headline names nobody whom it is more about.
 
-    "Harbour Lights star arrested" is such a headline.
+    "Harbour Lights star arrested" is such a headline, even if Harbour Lights is a band with a tag of its own.
     """
-    named = (person.salience for person in story.people if headline_names(story, [person.id]))
+    others = [person for person in story.people if not _introduces_member(story, person.id)]
+    named = (person.salience for person in others if headline_names(story, [person.id]))
     threshold = max(named, default=-1.0)
     return any(
         person.id in people and person.role == "about" and person.salience > threshold for person in story.people
     )
+
+
+def _introduces_member(story: Story, person_id: str) -> bool:
+    """Whether a word such as "singer" follows the name in the headline."""
+    endings = (story.title[mention.end :] for mention in title_mentions(story) if mention.person == person_id)
+    next_words = {word for ending in endings for word in ending.lower().split()[:1]}
+    return not BAND_ROLES.isdisjoint(next_words - {"stars"})  # which is mostly a verb
 
 
 def keep_naming(events: Iterable[WeightedEvent], people: Collection[str]) -> list[WeightedEvent]:

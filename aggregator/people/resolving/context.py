@@ -1,5 +1,6 @@
 """Scores the meanings of an ambiguous name by the people and the topic words around it."""
 
+import re
 from collections.abc import Collection, Iterable
 
 from aggregator.people.gazetteer import Gazetteer
@@ -62,6 +63,14 @@ def score_meaning(
     return score
 
 
+def _is_own_band_as_plain_words(meaning: Meaning, hit: NameHit, story: StoryState, gazetteer: Gazetteer) -> bool:
+    """Whether the text has the name of a project's band only in lower case, so that its headline's capitals mislead."""
+    if not any(map(gazetteer.own_band_members, meaning.people)):
+        return False
+    spellings = re.findall(rf"\b{re.escape(hit.name)}\b", story.passage("body").text.original, re.IGNORECASE)
+    return bool(spellings) and all(map(str.islower, spellings))
+
+
 def _is_stage_name_in_capitals(
     meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
 ) -> bool:
@@ -111,7 +120,8 @@ def _score_context(
     meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
 ) -> float:
     is_local_alias = passage.rules.LANGUAGE in meaning.needs  # the gazetteer lists it for the story's language
-    if is_local_alias and _follows_unknown_name(passage, hit):
+    is_in_other_name = is_local_alias and _follows_unknown_name(passage, hit)
+    if is_in_other_name or _is_own_band_as_plain_words(meaning, hit, story, gazetteer):
         return 0.0
     topic_score = score_topic_words(passage, hit, _supporting_topics(meaning, passage, gazetteer))
     if may_be_ordinary_words(passage, hit) and topic_score + precedes_person_verb(passage, hit) < 2:

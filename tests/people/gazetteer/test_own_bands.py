@@ -9,6 +9,7 @@ from aggregator.people import Tagger, load
 from aggregator.people.gazetteer.changes.operations import Reject, Retire
 from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.journal import Journal
+from aggregator.ranking.people import headline_describes
 from aggregator.search.lookup import match_listed_name
 from tests.support.backends import temporary_index
 from tests.support.clients import PEOPLE, SMALL, STAR
@@ -49,6 +50,20 @@ def test_the_name_of_a_band_finds_a_story_without_its_members(write_band, any_in
 
 def test_a_name_of_ordinary_words_needs_a_story_about_music(write_band):
     assert list_tags(write_band("Night Shift"), "Night Shift Worker Arrested At A Hotel", PORTER) == []
+
+
+def test_capitals_in_a_headline_make_no_band_of_plain_words(write_band):
+    body = "The singer was sued after paper lanterns set fire to a barn at her concert."
+    assert list_tags(write_band("Paper Lanterns"), "Singer Sued After Paper Lanterns Start Fire", body) == []
+
+
+def test_the_name_of_a_band_may_describe_its_member(write_band):
+    title = "Zorvanauts singer dies in car crash"
+    body = f"{STAR} has died in a car crash at 41. Orrery was driving home.\n\nOrrery founded Zorvanauts in 2009."
+    tags = Tagger(load(write_band("Zorvanauts"))).tag(title, body, "en")
+    story = make_full_story(title=title, body=body, people=tags.people, mentions=tags.mentions)
+    assert "zorvanauts" in [person.id for person in story.people]
+    assert headline_describes(story, ["tamsin-orrery"])
 
 
 def test_a_coined_name_counts_in_any_story(write_band):

@@ -10,7 +10,7 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Mention, Story
-from aggregator.people import Gazetteer
+from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.entry import Alias, Group
 from aggregator.service.context import AppContext
 from tests.support.gazetteer_entries import make_entry
@@ -65,6 +65,18 @@ def test_a_group_has_a_page_with_its_members_and_their_news_but_no_minors(index:
     assert [link.get("href") for link in page.cssselect("aside a")] == ["/celebrities/mara-quill"]
     search = get_page(client, page.cssselect(".pages a")[0].get("href"))
     assert "Mara Quill buys a boat in the harbour" in list_headlines(search)
+
+
+def test_the_page_of_a_projects_band_has_its_own_news_and_that_of_its_members(index, small_gazetteer, tmp_path) -> None:
+    people = "".join(f'[[person]]\nname = "{person.name}"\n' for person in (MARA, IVO))
+    band = f'[[group]]\nname = "Zorvanauts"\nkind = "band"\nmembers = ["{MARA.name}", "{IVO.name}"]\n'
+    (tmp_path / "people.toml").write_text(people + band, encoding="utf-8")
+    tour, boat = "Zorvanauts announce a tour of village halls", "Mara Quill buys a boat in the harbour"
+    index.load([*make_event("tour", tour, people=(make_named_person("Zorvanauts"),)), *make_event("boat", boat)])
+    index.refresh()
+    context = AppContext(Config.load(), index, load(tmp_path / "people.toml"), lambda: NOW)
+    page = get_page(make_client(make_app_from_context(context)), "/celebrities/zorvanauts")
+    assert set(list_headlines(page)) == {tour, boat}
 
 
 def test_a_name_of_a_group_leads_to_its_page(index: Index) -> None:
