@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from aggregator.config.translation import gettext
+from aggregator.digest.chosen import NAME_ONLY
 from aggregator.digest.editing import shorten_event
 from aggregator.digest.edition import BriefEvent, DigestEntry, DigestEvent, Edition, ItemUpdate, RosterLine, Section
 from aggregator.digest.later_headlines import LaterHeadline
@@ -170,7 +171,7 @@ class _Arranger:
         namings = [_build_naming(line, entry, item) for line, entry in named if entry.excerpt]
         self._namings[story.id] = _distinct([*further, *namings])
         # The placeholder for a story that was taken down must not tell whom that was about.
-        names = tuple(dict.fromkeys(line.person.name for line, _ in named if story.url))
+        names = _list_names(named) if story.url else ()
         self._names[story.id] = _join(names)
         return names
 
@@ -208,7 +209,12 @@ def _find_mentions_within(named: Iterable[Named]) -> MentionPart | None:
     namings = [
         Naming(replace(entry, excerpt=entry.excerpt or entry.title), False, line.updates) for line, entry in best
     ]
-    return MentionPart(_join([line.person.name for line, _ in best]), None, _distinct(namings))
+    return MentionPart(_join(_list_names(best)), None, _distinct(namings))
+
+
+def _list_names(named: Iterable[Named]) -> tuple[str, ...]:
+    """Return the names to put above an item. A story that may be about a namesake gets none."""
+    return tuple(dict.fromkeys(line.person.name for line, entry in named if entry.role != NAME_ONLY))
 
 
 def _distinct(namings: Iterable[Naming]) -> tuple[Naming, ...]:

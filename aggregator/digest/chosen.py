@@ -13,6 +13,8 @@ from aggregator.query.unknown_names import match_name_as_printed
 from aggregator.ranking.people import headline_describes, headline_names
 from aggregator.revisions.corrections import without_corrections
 
+NAME_ONLY = "name"  # a role; we put no name above such a story
+
 
 @dataclass(frozen=True, slots=True)
 class ChosenPerson:
@@ -43,6 +45,7 @@ class Appearance:
 
     story: it has a tag for each of `ids`, even if it only prints the name.
     is_own: the story is their own news. Otherwise it only mentions them.
+    may_be_namesake: it prints the name of a listed person, and the tagger has not taken that for them.
     """
 
     person: ChosenPerson
@@ -50,6 +53,14 @@ class Appearance:
     ids: frozenset[str]
     is_own: bool
     salience: float
+    may_be_namesake: bool = False
+
+    @property
+    def role(self) -> str:
+        """Return the role of its entry in a roster."""
+        if self.may_be_namesake:
+            return NAME_ONLY
+        return "about" if self.is_own else "mention"
 
     @property
     def is_in_headline(self) -> bool:
@@ -114,8 +125,8 @@ def _find_printed(story: Story, person: ChosenPerson) -> Appearance | None:
         tagged = tag_printed_name(story, printed_id, name)
         if tagged is story:
             continue
-        if person.ids:  # the tagger has not taken the name for the listed person, so it may be a namesake's
-            return Appearance(person, tagged, frozenset([printed_id]), is_own=False, salience=0)
+        if person.ids:
+            return Appearance(person, tagged, frozenset([printed_id]), is_own=False, salience=0, may_be_namesake=True)
         return _build_appearance(tagged, person, [printed_id])
     return None
 

@@ -189,7 +189,7 @@ def _build_entry(appearance: Appearance, is_headline_shown: bool, zone: ZoneInfo
     words = "" if appearance.is_in_headline else _find_sentence(appearance)
     if not words and not is_headline_shown:
         words = display_title(story)
-    entry = build_entry(story, "about" if appearance.is_own else "mention", zone, words=words)
+    entry = build_entry(story, appearance.role, zone, words=words)
     return replace(entry, event=story.event_id)
 
 

@@ -136,12 +136,24 @@ class _NameReader:
         person = choose_listed(self._gazetteer.lookup_ids(text), text, self._gazetteer)
         return replace(person, printed_names=(text,))
 
+    def _read_couple(self, text: str) -> ChosenPerson | None:
+        """Return the couple that has this one name. Two names that are joined by "and" ask for both people."""
+        couple = next((couple for couple in self._gazetteer.couples if key(couple.name) == key(text)), None)
+        if couple is None or " and " in key(text) or "&" in text:
+            return None
+        ids = tuple(id for person_id in couple.people for id in self._gazetteer.ids(person_id))
+        return ChosenPerson(couple.name, ids, printed_names=(text,))
+
     def _read_words(self, text: str) -> ChosenPerson | None:
         if self._recogniser.is_unknown_name(text):
             name = text.title() if text.islower() else text
             return ChosenPerson(name, printed_names=(text,))
         meaning = interpret_query(ParsedQuery(Words(text)), self._recogniser, self._now)
-        if not meaning.subjects or len(meaning.names) != 1 or meaning.names[0].is_together:
+        if len(meaning.names) != 1:
+            return None
+        if meaning.names[0].is_together:
+            return self._read_couple(text)
+        if not meaning.subjects:
             return None
         typed_name = meaning.names[0].text
         person = choose_listed(meaning.subjects, typed_name, self._gazetteer)

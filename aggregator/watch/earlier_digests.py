@@ -55,7 +55,8 @@ def inherit_records(
         if with_news or (candidates and earlier_day not in own_records):
             series = (with_news or candidates)[0]
             others = _list_other_ids(index, query, series.shared, clock, earlier_day)
-            inherited[earlier_day] = dict.fromkeys(others, "omitted") | series.records[earlier_day]
+            shown_since = {id: use for id, use in own_records.get(earlier_day, {}).items() if use != "omitted"}
+            inherited[earlier_day] = dict.fromkeys(others, "omitted") | series.records[earlier_day] | shown_since
     return replace(store, inherited=inherited)
 
 

@@ -352,3 +352,23 @@ def test_a_new_client_loses_no_late_story_of_the_others_and_repeats_nothing(agen
     assert set(list_headline_ids(agency.digest())) == {late.id, fresh.id}
     agency.now += DAY
     assert agency.digest(FRIDAY + DAY).is_empty
+
+
+def test_a_story_that_may_be_a_namesakes_gets_no_name_above_it(agency):
+    plumber = replace(make_news("plumber", f"Plumber {SMALL} jailed for fraud"), people=(), mentions=())
+    agency.ask(f'"{STAR}" OR "{SMALL}"')
+    agency.add(FERRY, plumber)
+    text = agency.read()
+    assert plumber.title in text
+    assert SMALL not in text.replace(plumber.title, "")
+
+
+def test_a_late_story_that_a_changed_watch_has_shown_is_not_repeated(agency):
+    thursday = NOON - DAY
+    agency.add(make_news("ferry", FERRY.title, at=thursday))
+    agency.digest(FRIDAY - DAY)
+    late = make_news("late", f"{SMALL} wears a tie", at=thursday)
+    agency.add(late)
+    agency.ask(any_of_names(STAR, SMALL, NEW))
+    assert late.id in agency.digest(FRIDAY - DAY).shown_ids
+    assert agency.digest().is_empty

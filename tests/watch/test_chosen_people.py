@@ -14,11 +14,12 @@ from tests.support.newsroom import NOON
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 STAGE_NAME = '[[person]]\nname = "Zorvana"\noccupations = ["singer"]\nfame = 1\n'
+COUPLE = f'[[couple]]\nnames = ["Orrmarsh"]\npeople = ["{STAR}", "{SMALL}"]\n'
 
 
 @pytest.fixture
 def read(config):
-    config.people_file.write_text(PEOPLE + FAMILY + STAGE_NAME, encoding="utf-8")
+    config.people_file.write_text(PEOPLE + FAMILY + STAGE_NAME + COUPLE, encoding="utf-8")
     parser = WatchQueryParser.from_config(config, NOON)
     return lambda query: list_chosen(parser.parse(query), parser.gazetteer(), NOON)
 
@@ -91,3 +92,7 @@ def test_many_long_queries_fit_into_the_entry_of_a_watch(subscriber, index):
     for number in range(12):
         change_query(index, f"{number} {'字' * 3_900}", NOON)
     assert list_earlier_versions(index, get_watch(index, "harbour"))[0].query == "first"
+
+
+def test_the_name_of_a_couple_counts_as_one_person(read):
+    assert [person.name for person in read("Orrmarsh OR Zorvana")] == ["Orrmarsh", "Zorvana"]
