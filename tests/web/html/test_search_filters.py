@@ -103,6 +103,20 @@ def test_new_words_keep_the_filters(client):
     assert list_headlines(page) == ["Milo Quillby buys a boat at the quay"]
 
 
+@pytest.mark.parametrize("search", ["celebrity=ada-quillby", "q=Ada+Quillby&about=ada-quillby"])
+def test_new_words_replace_the_person_who_was_searched_for(client, search):
+    (form,) = get_page(client, f"/search?{search}&site=quay").cssselect("form[role=search]")
+    assert list_headlines(submit(client, form, q="Milo Quillby")) == ["Milo Quillby buys a boat at the quay"]
+
+
+@pytest.mark.parametrize(
+    "search", ["q=Ada+Quillby+site:port&site=quay", "q=Ada+Quillby+before:2026-11-10&since=1+week+ago"]
+)
+def test_a_filter_that_competes_with_the_words_can_be_dropped(client, search):
+    (link,) = get_page(client, f"/search?{search}").xpath("//a[starts-with(., 'Use only')]/@href")
+    assert list_headlines(get_page(client, link)) == ["Ada Quillby buys a boat at the port"]
+
+
 def test_an_empty_result_offers_the_search_without_its_filters(client):
     (link,) = get_page(client, "/search?q=boat&until=2001").xpath("//a[.='Search without the filters']/@href")
     assert len(list_headlines(get_page(client, link))) == len(REPORTS)
