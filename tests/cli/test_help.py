@@ -32,7 +32,7 @@ def test_every_command_is_listed_once_under_its_task(run: CliRunner) -> None:
     tasks = {"First steps": parse_panels(output)["First steps"]}
     for item in output.partition("Other commands:")[2].split("•")[1:]:
         task, _, names = item.partition(":")
-        tasks[task.strip()] = names.replace(",", " ").split()
+        tasks[task.strip()] = names.replace("·", " ").split()
     assert tasks == {task: list(names) for task, names in COMMANDS_BY_TASK.items()}
     assert [name for names in tasks.values() for name in names] == list(COMMANDS)
 
