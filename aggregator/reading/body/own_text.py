@@ -40,8 +40,7 @@ def find_own_text(blocks: Sequence[Block], headline: DomNode) -> OwnText | None:
     article = next((node for node in headline.path() if node.tag == "article"), None)
     for block in dropwhile(lambda block: headline not in block.node.path(), blocks):
         boxes = list(takewhile(lambda node: node not in headline_path, block.node.path()))
-        is_paragraph = block.node.tag == "p" and block.link_density <= TEASER_LINK_DENSITY
-        is_text = _is_sentence(block) or (is_paragraph and any(map(_is_post_content, boxes)))
+        is_text = _is_sentence(block) or (_may_be_whole_post(block) and any(map(_is_post_content, boxes)))
         if not is_text or headline in block.node.path():
             continue
         is_in_header = any(node.tag == "header" for node in block.node.path())
@@ -77,6 +76,13 @@ def find_teasers(outside: Sequence[Block], kept: set[DomNode]) -> set[DomNode]:
     teasers |= {box for box, count in link_counts.items() if box.words <= MAX_SUMMARY_WORDS * count}
     teasers = {box for box in teasers if _is_led_by_link(contents[box]) and not _is_in_story_box(box, kept)}
     return teasers if sum(link_counts[box] for box in teasers) >= MIN_TEASERS else set()
+
+
+def _may_be_whole_post(block: Block) -> bool:
+    """Return whether a paragraph is neither a credit nor an introduction, after which the story goes on elsewhere."""
+    if block.node.tag != "p" or block.link_density > TEASER_LINK_DENSITY or block.text.endswith(":"):
+        return False
+    return ends_sentence(block.text) or block.words >= MIN_PROSE_WORDS
 
 
 def _is_post_content(node: DomNode) -> bool:

@@ -69,16 +69,20 @@ def _labels_advertisement(text: str, section: html.HtmlElement, reading: Reading
     for box in boxes:
         if not _interrupts_text(box):
             continue
-        is_bare_word_in_body = " " not in text and box is not section
+        is_bare_word_in_body = " " not in text and box is not section and not _follows_standfirst(box)
         if is_bare_word_in_body or _precedes_slot(text, reading) or _has_more_than_label(box, text):
             return True
     return any(_makes_offer(box, text, reading.page.url) for box in boxes)
 
 
 def _interrupts_text(box: html.HtmlElement) -> bool:
-    """Whether a box follows a paragraph that is not marked as the standfirst, and the text goes on after it."""
-    preceding = (other for other in box.itersiblings("p", preceding=True) if not is_marked_as_standfirst(other))
-    return any(map(_is_sentence, preceding)) and _precedes_text(box)
+    """Whether a box follows a paragraph, and the text goes on after it."""
+    return any(map(_is_sentence, box.itersiblings("p", preceding=True))) and _precedes_text(box)
+
+
+def _follows_standfirst(box: html.HtmlElement) -> bool:
+    previous = box.getprevious()
+    return previous is not None and is_marked_as_standfirst(previous)
 
 
 def _precedes_text(box: html.HtmlElement) -> bool:
@@ -92,9 +96,9 @@ def _precedes_slot(label: str, reading: Reading) -> bool:
 
 def _has_more_than_label(box: html.HtmlElement, label: str) -> bool:
     """Whether a box has an advertiser's text, or an element without text: a banner, or a slot that a script fills."""
-    if box.tag == "p":  # the sentence of a label may have a link to the sponsor
+    if box.tag == "p" and discloses_sponsor(label):  # its sentence may go on with a link to the sponsor
         return False
-    elements = (element for element in box.iterdescendants() if element.tag not in ("br", "hr"))
+    elements = box.iterdescendants("div", "ins", "img", "a")
     return bool(_list_other_texts(box, label)) or any(not element.text_content().strip() for element in elements)
 
 
@@ -106,10 +110,7 @@ def _makes_offer(box: html.HtmlElement, label: str, url: str) -> bool:
         return False
     texts = _list_other_texts(box, label)
     offers = (link for link in box.iter("a") if link.text_content().strip() in texts and _leads_off_site(link, url))
-    has_sentence = any(map(ends_sentence, texts))
-    has_link = next(offers, None) is not None
-    follows_standfirst = any(map(_is_sentence, box.itersiblings("p", preceding=True)))
-    return (has_sentence or has_link) if follows_standfirst else (has_sentence and has_link)
+    return any(map(ends_sentence, texts)) and next(offers, None) is not None
 
 
 def _list_other_texts(box: html.HtmlElement, label: str) -> list[str]:

@@ -59,7 +59,7 @@ def test_a_list_story_may_follow_an_article_that_has_only_a_standfirst(top):
     assert all(EXCERPT.format(number).strip() in body for number in range(5))
 
 
-@pytest.mark.parametrize("ending", [":", " 😍", ""])
+@pytest.mark.parametrize("ending", [" 😍", ""])
 def test_a_post_need_not_end_with_a_full_stop(ending):
     text = TEXT.removesuffix(".") + ending
     assert read_body(POSTS["article"].replace(TEXT, text) + BOXES["long cards"]) == text
@@ -71,3 +71,10 @@ def test_links_to_other_stories_do_not_make_teasers_of_its_paragraphs(part):
     rest = "".join(part.format(link=link, text=text) for text in PARAGRAPHS)
     body = read_body(f"{POSTS['bare article']}<div>{rest}</div>")
     assert all(paragraph in body for paragraph in PARAGRAPHS)
+
+
+@pytest.mark.parametrize("text", ["Photo: Ida Falk", "These are the five plans that she has for the quays:"])
+def test_a_list_story_may_follow_a_credit_or_an_introduction(text):
+    items = make_teasers("<h2>{}</h2><p>{}</p>", sentences=3)
+    body = read_body(f"{POSTS['article'].replace(TEXT, text)}<div>{items}</div>")
+    assert all(EXCERPT.format(number).strip() in body for number in range(5))

@@ -62,12 +62,13 @@ def test_any_content_beside_a_label_in_the_text_is_an_advertisement(content: str
 @pytest.mark.parametrize(
     ("beside", "promotion"),
     [
-        ("<a href='https://shop.example/'><img src='/logo.png'></a>", "sponsored"),
-        ("<span>Ida Falk</span> <a href='https://social.example/'>Share</a>", "sponsored"),
+        ("<i class='icon'></i> <a href='https://social.example/'>Share</a>", "sponsored"),
+        ("<a href='https://shop.example/'><img src='/banner.png'></a>", None),
+        ("<ins></ins>", None),
         ("<p>Drink it today.</p>", None),
         ("<a href='https://shop.example/'>Shop now</a>", None),
     ],
 )
-def test_below_a_standfirst_only_an_offer_makes_it_an_advertisement(beside: str, promotion: str | None) -> None:
+def test_an_advertisement_may_also_follow_a_standfirst(beside: str, promotion: str | None) -> None:
     top = f"<p class='standfirst'>She sleeps well.</p><div><b>Sponsored by Rock</b>{beside}</div>"
     assert extract_story(make_article("", before=top + BODY)).promotion == promotion
