@@ -20,6 +20,8 @@ from aggregator.ranking.wording import Wording, find_wording, has_wording, stems
 
 MIN_SHARED_WORDS = 2  # of a later headline with the text of the news; it may have one by chance
 _HEARSAY = re.compile(r"\b(?:reportedly|allegedly)\b", re.IGNORECASE)
+_NEW_ARREST = re.compile(r"arrested again|re-?arrested", re.IGNORECASE)
+_NO_OWN_FACT = re.compile(r"\bbe$|'s (?!arrest|case)")  # before "cleared": "yet to be", "Quill's son"
 _DISPUTES: Sequence[Wording] = ("denial", "doubted death")
 
 
@@ -33,7 +35,7 @@ def find_short_major_news(lead: Member, stories: Sequence[Member], language: str
     reports = _find_hidden_reports(lead, stories)
     if not reports:
         is_short_news = _is_short(lead) and lead.is_major_news and "death" not in lead.happenings
-        return _find_clearing(_find_later_stories([lead], stories)) if is_short_news else None
+        return _find_clearing(lead, _find_later_stories([lead], stories)) if is_short_news else None
     news = _choose_report(reports)
     if _answers(lead, news) or _is_taken_back(news, stories):
         return None
@@ -42,7 +44,7 @@ def find_short_major_news(lead: Member, stories: Sequence[Member], language: str
     later = _find_later_stories(reports, stories)
     if lead in later and _follows_up(lead, news):
         return None
-    return _find_clearing(later) or news
+    return _find_clearing(news, later) or news
 
 
 def _find_hidden_reports(lead: Member, stories: Sequence[Member]) -> list[Member]:
@@ -77,7 +79,8 @@ def _is_taken_back(news: Member, stories: Sequence[Member]) -> bool:
 def _find_later_stories(reports: Sequence[Member], stories: Sequence[Member]) -> list[Member]:
     """Return the other news since the first report, newest first. A late "Quill arrested" only repeats that one."""
     first_at = min(report.at for report in reports)
-    others = (story for story in stories if story not in reports and not story.is_withdrawn and not story.is_promotion)
+    repeats = [report for report in reports if not _reopens_case(report)]
+    others = (story for story in stories if story not in repeats and not story.is_withdrawn and not story.is_promotion)
     later = (story for story in others if story.at >= first_at)
     return sorted(later, key=lambda story: story.at, reverse=True)
 
@@ -87,7 +90,7 @@ def _follows_up(later: Member, news: Member) -> bool:
 
     A short headline has no details, so they are taken from its text. A medal on the day of the arrest is other news.
     """
-    if _reports_clearing(later):
+    if _find_clearing(news, [later]):
         return True
     names = stems(" ".join(person.name for person in (*news.people, *later.people)))
     details = stems(news.opening) - stems(news.title) - names
@@ -96,17 +99,28 @@ def _follows_up(later: Member, news: Member) -> bool:
     return shared_with_headline >= MIN_SHARED_WORDS or (is_retold and (shared_with_headline > 0 or not details))
 
 
-def _find_clearing(later: Sequence[Member]) -> Member | None:
-    """Return the newest headline such as "Quill cleared by police", unless "Quill charged" has come since."""
-    since_charge = takewhile(lambda story: not has_wording(story.title, "charge"), later)
-    return next(filter(_reports_clearing, since_charge), None)
+def _find_clearing(news: Member, later: Sequence[Member]) -> Member | None:
+    """Return the newest headline such as "Quill cleared by police" after "Quill arrested".
+
+    It doesn't count once "Quill charged" or "Quill arrested again" has come, and never against "Quill found guilty".
+    """
+    if "arrest" not in news.title.lower():
+        return None
+    current = takewhile(lambda story: not _reopens_case(story), later)
+    return next(filter(_reports_clearing, current), None)
+
+
+def _reopens_case(story: Member) -> bool:
+    return has_wording(story.title, "charge") or _NEW_ARREST.search(story.title) is not None
 
 
 def _reports_clearing(story: Member) -> bool:
     """Return whether a headline has a clearing as a fact. "Quill not cleared" and "Quill's son cleared" don't."""
     title = story.title.lower().replace("’", "'")
+    if title.endswith("?"):
+        return False
     beginnings = (title[: cue.start()].rstrip() for cue in find_wording(title, "clearing"))
-    return any(not has_wording(words, "unreal") and "'s " not in words for words in beginnings)
+    return any(not has_wording(words, "unreal") and not _NO_OWN_FACT.search(words) for words in beginnings)
 
 
 def _states_major_news(story: Member) -> bool:

@@ -115,9 +115,23 @@ def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
     [
         (["Zora Quill cleared by police"], "Zora Quill cleared by police"),
         (["Zora Quill could be cleared by police"], "Zora Quill arrested"),
+        (["Zora Quill yet to be cleared by police"], "Zora Quill arrested"),
+        (["Zora Quill cleared by police?"], "Zora Quill arrested"),
         (["Zora Quill's son cleared by police"], "Zora Quill arrested"),
     ],
 )
 def test_a_clearing_replaces_a_short_arrest_that_leads_by_the_usual_rules(later, lead):
     titles = ["Zora Quill arrested", *later]
     assert choose_headline([report(title, hour, "en") for hour, title in enumerate(titles)], "en").title == lead
+
+
+@pytest.mark.parametrize(
+    "titles",
+    [
+        ["Zora Quill found guilty", "Zora Quill cleared of one lesser count"],
+        ["Zora Quill arrested", "Zora Quill cleared by police", "Zora Quill arrested again"],
+    ],
+)
+def test_a_clearing_replaces_neither_a_verdict_nor_a_second_arrest(titles):
+    stories = [report(MEDAL, 0, "en"), *(report(title, hour) for hour, title in enumerate(titles, 1))]
+    assert "cleared" not in choose_headline(stories, "en").title
