@@ -186,12 +186,14 @@ def _choose_owner(records: list[tuple[_DocumentPart, RecordOutline]], main: _Doc
 
 
 def _is_teaser_of(record: RecordOutline, story: RecordOutline) -> bool:
+    """Return whether a record is the story cut short. A post that has lost a paragraph is not."""
     start = record.text.removesuffix("...").rstrip(" […]")
-    is_cut_off = start != record.text or start[-1:].isalnum()  # a post that has lost a paragraph ends with a full stop
-    if is_cut_off and record.text_chars < story.text_chars and story.text.startswith(start):
+    is_start = record.text_chars < story.text_chars and story.text.startswith(start)
+    if is_start and start != record.text:
         return True
     is_much_shorter = record.text_chars < MAX_TEASER_SHARE * story.text_chars
-    return is_much_shorter and (record.title == story.title or not record.text_chars)
+    ends_within_sentence = is_start and start[-1:].isalnum()
+    return is_much_shorter and (record.title == story.title or not record.text_chars or ends_within_sentence)
 
 
 def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:

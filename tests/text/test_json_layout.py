@@ -122,6 +122,6 @@ def test_a_revision_or_a_comment_does_not_replace_its_post(name, record, count):
     assert "not used" in notes
 
 
-@pytest.mark.parametrize("body", ["It sank at", "It sank at […]", "It sank at..."])
+@pytest.mark.parametrize("body", ["It sank", "It sank at […]", "It sank at..."])
 def test_the_start_of_a_story_is_its_teaser_under_any_headline(body):
     assert find({"items": STORIES, "latest": [BOAT | {"title": "Sunk", "body": body}] * 3})[0] == STORIES
