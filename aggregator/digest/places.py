@@ -61,7 +61,9 @@ def add_places(
 
 @dataclass(frozen=True, slots=True)
 class _PlaceFinder:
-    """events: all of the day, by id. positions: their ranks.
+    """Finds the event that gives a chosen person a place.
+
+    events: all of the day, by id. positions: their ranks.
 
     new_ids: the stories that are not old news. reported: the appearances in the stories that earlier digests showed.
     """

@@ -26,7 +26,10 @@ from aggregator.watch.watch import Watch
 
 @dataclass(frozen=True, slots=True)
 class _EarlierSeries:
-    """records: by day. shared: matches what its query found of the people whom the watch still has."""
+    """What the digests of an earlier query of a watch have reported.
+
+    records: by day. shared: matches what its query found of the people whom the watch still has.
+    """
 
     records: dict[date, ReportedIds]
     shared: Node

@@ -14,7 +14,7 @@ from benchmarks import changes
 from tests.support.clock import NOON
 
 BODY = (
-    "Zendaya is an actor, and this invented text only has to be long enough to be compared. It tells of a lighthouse "
+    "Zendaya is an actor, and this invented text only has to be long enough to be compared. It is about a lighthouse "
     "whose keeper painted the stairs yellow, bought a rowing boat, planted tomatoes behind the harbour wall, and "
     "taught the children of the village to read charts on rainy afternoons."
 )

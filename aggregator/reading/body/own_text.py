@@ -28,7 +28,10 @@ POST_CLASS = re.compile(r"(?:entry|post)-content")  # in WordPress's themes, man
 
 @dataclass(frozen=True, slots=True)
 class OwnText:
-    """post: the headline's <article>, or else the box that is marked as its content. first: its first paragraph."""
+    """Where the text that belongs to a headline stands.
+
+    post: the headline's <article>, or else the box that is marked as its content. first: its first paragraph.
+    """
 
     post: DomNode
     first: Block
@@ -52,9 +55,8 @@ def find_own_text(blocks: Sequence[Block], headline: DomNode) -> OwnText | None:
 
 
 def _is_sentence(block: Block) -> bool:
-    """Return whether a block is prose, and neither a label nor a link."""
-    is_long_enough = block.words >= MIN_PROSE_WORDS
-    return is_long_enough and block.link_density <= TEASER_LINK_DENSITY and ends_sentence(block.text)
+    """Return whether a block is prose that ends as a sentence does."""
+    return _is_prose(block) and ends_sentence(block.text)
 
 
 def find_teasers(outside: Sequence[Block], kept: set[DomNode]) -> set[DomNode]:
@@ -69,7 +71,7 @@ def find_teasers(outside: Sequence[Block], kept: set[DomNode]) -> set[DomNode]:
     link_counts: Counter[DomNode] = Counter()
     for link in filter(_is_teaser_link, outside):
         boxes = (node for node in link.node.path() if node in contents)
-        if box := next((box for box in boxes if any(map(_is_excerpt, contents[box]))), None):
+        if box := next((box for box in boxes if any(map(_is_prose, contents[box]))), None):
             link_counts[box] += 1
     rows = Counter((box.parent, box.tag) for box in link_counts if box.tag in CARD_TAGS)
     teasers = {box for box in link_counts if rows[box.parent, box.tag] >= MIN_TEASERS}
@@ -100,7 +102,8 @@ def _is_teaser_link(block: Block) -> bool:
     return is_linked_heading(block) or leads_to_story(block)
 
 
-def _is_excerpt(block: Block) -> bool:
+def _is_prose(block: Block) -> bool:
+    """Return whether a block is neither a label nor a link."""
     return block.words >= MIN_PROSE_WORDS and block.link_density <= TEASER_LINK_DENSITY
 
 

@@ -17,7 +17,10 @@ PERSON_PARAMETERS = ("celebrity", "about")
 
 @dataclass(frozen=True, slots=True)
 class NameChoice:
-    """word: as it was typed. name: that of one person whom it can mean. url: the page for that person."""
+    """A link to one of the people whom a refused word can mean.
+
+    word: as it was typed. name: that of one person whom it can mean. url: the page for that person.
+    """
 
     word: str
     name: str

@@ -22,7 +22,10 @@ STEPS_TTL_S = 60
 
 @dataclass(frozen=True, slots=True)
 class RunningStory:
-    """id: that of the thread. events: how many it has. lines: a few of them, newest first."""
+    """The running story to which an event belongs.
+
+    id: that of the thread. events: how many it has. lines: a few of them, newest first.
+    """
 
     id: str
     events: int
