@@ -19,6 +19,7 @@ from aggregator.reading.body.other_stories import (
 )
 from aggregator.reading.markup.blocks import Block, DomNode, ends_sentence
 from aggregator.reading.markup.names import boilerplate_name, is_marked_as_standfirst, is_marked_as_story
+from aggregator.text.boilerplate import AGENCY_CREDIT, PHOTO_CREDIT
 
 MIN_TEASERS = 2  # a single link above a paragraph may be a "read also" in the story
 CARD_TAGS = frozenset({"article", "li"})  # of which a row holds one teaser each, however long that is
@@ -84,7 +85,10 @@ def _may_be_whole_post(block: Block) -> bool:
     """Return whether a paragraph is neither a credit nor an introduction, after which the story goes on elsewhere."""
     if block.node.tag != "p" or block.link_density > TEASER_LINK_DENSITY or block.text.endswith(":"):
         return False
-    return ends_sentence(block.text) or block.words >= MIN_PROSE_WORDS
+    if ends_sentence(block.text):
+        return True
+    is_credit = PHOTO_CREDIT.match(block.text) or AGENCY_CREDIT.search(block.text)
+    return block.words >= MIN_PROSE_WORDS and not is_credit
 
 
 def _is_post_content(node: DomNode) -> bool:
@@ -99,7 +103,13 @@ def _is_no_text(node: DomNode) -> bool:
 def _is_teaser_link(block: Block) -> bool:
     if CROSS_REFERENCE.match(block.text):
         return False
-    return is_linked_heading(block) or leads_to_story(block)
+    return (is_linked_heading(block) or leads_to_story(block)) and not _stays_on_page(block)
+
+
+def _stays_on_page(block: Block) -> bool:
+    """Return whether a block links only to parts of its own page, as the entries of a live blog do."""
+    targets = [link.get("href", "") for link in block.node.element.iter("a")]
+    return bool(targets) and all(target.startswith(("#", "?")) for target in targets)
 
 
 def _is_prose(block: Block) -> bool:

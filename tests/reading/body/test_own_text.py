@@ -2,7 +2,12 @@
 
 import pytest
 
-from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story
+from aggregator.drops import NoText
+from aggregator.model import Headline
+from aggregator.reading import Reading
+from aggregator.reading.extract import extract
+from aggregator.reading.kind import kinds
+from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story, make_page
 
 TEXT = "Mira Solano has bought the lighthouse at the end of the pier, and she showed it to her fans in this short film."
 EXCERPT = "The harbour master has new plans for quay number {}, and the people of the town are to vote on them soon. "
@@ -73,8 +78,50 @@ def test_links_to_other_stories_do_not_make_teasers_of_its_paragraphs(part):
     assert all(paragraph in body for paragraph in PARAGRAPHS)
 
 
-@pytest.mark.parametrize("text", ["Photo: Ida Falk", "These are the five plans that she has for the quays:"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Photo: Ida Falk",
+        "Photo: Ida Falk for Mira Solano via Getty Images",
+        "These are the five plans that she has for the quays:",
+    ],
+)
 def test_a_list_story_may_follow_a_credit_or_an_introduction(text):
     items = make_teasers("<h2>{}</h2><p>{}</p>", sentences=3)
     body = read_body(f"{POSTS['article'].replace(TEXT, text)}<div>{items}</div>")
+    assert all(EXCERPT.format(number).strip() in body for number in range(5))
+
+
+SHORT_TEXTS = {
+    "few words": "<p>Mira Solano has bought a lighthouse, she says. More to follow.</p>",
+    "ellipsis": f"<p>{TEXT.removesuffix('.')}…</p>",
+    "video": f"<p>{TEXT}</p><video src='/lighthouse.mp4'></video>",
+}
+
+
+def make_short_post(text):
+    post = POSTS["article"].replace(f"<p>{TEXT}</p>", SHORT_TEXTS[text])
+    return f"<html lang='en'><title>{TITLE}</title><body><main>{post}{BOXES['list']}</main></body></html>"
+
+
+@pytest.mark.parametrize("text", SHORT_TEXTS)
+def test_a_post_that_is_short_without_its_teasers_is_kept_as_a_brief(text):
+    reading = Reading.open(make_page(make_short_post(text)))
+    reading.story = extract(reading)
+    assert kinds.classify_page(reading) == "story"
+    assert reading.story.body.startswith("Mira Solano has bought")
+    assert "harbour master" not in reading.story.body
+    assert reading.is_brief  # so it replaces no full text
+
+
+@pytest.mark.parametrize("text", SHORT_TEXTS)
+def test_such_a_post_gives_way_to_its_entry_in_a_feed(text):
+    with pytest.raises(NoText):  # the drop after which the feed's headline is stored
+        extract_story(make_short_post(text), headline=Headline(TITLE))
+
+
+@pytest.mark.parametrize("start", ["#entry-", "?entry="])
+def test_the_entries_of_a_live_blog_are_no_teasers(start):
+    entries = make_teasers("<article><h2>{}</h2><p>{}</p></article>", sentences=3).replace("/quay-", start)
+    body = read_body(f"{POSTS['bare article']}<div>{entries}</div>")
     assert all(EXCERPT.format(number).strip() in body for number in range(5))
