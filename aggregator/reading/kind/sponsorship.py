@@ -21,9 +21,11 @@ MAX_ANCESTORS = 2
 ADVERTISEMENT_CLASS = re.compile(r"\bcta-card\b")  # Ghost's "call to action", which may also open a post
 WORD = re.compile(r"[^\W\d_]{2}")
 BYLINE_PART = re.compile(r"^[Bb]y(?:$| [A-Z])|^Share$|^.{0,20}\b\d\d?\b.{0,15}\b(?:20\d\d|ago|min read)$")
-SLOT_AFTER_LABEL = r"(?:\s{0,200}</(?:p|span|b|strong|small|div|h\d)>)?\s{0,200}<(?:iframe|script)"
+BETWEEN_LABEL_AND_SLOT = r"</(?:p|span|b|strong|em|small|div|h\d)>|<br ?/?>|<!--[^>]{0,200}>"
+SLOT_AFTER_LABEL = rf"(?:\s{{0,200}}(?:{BETWEEN_LABEL_AND_SLOT})){{0,3}}\s{{0,200}}<(?:iframe|script)"
 IS_AUTHOR = "@rel='author' or contains(@class, 'author') or contains(@href, 'author')"
 TEXTS_WITHOUT_BYLINE = etree.XPath(f".//text()[not(parent::time or parent::*[{IS_AUTHOR}])]")
+EMPTY_ELEMENTS = etree.XPath(".//*[not(normalize-space() or self::br or self::hr or self::i or ancestor-or-self::svg)]")
 
 
 def is_sponsored(reading: Reading) -> bool:
@@ -58,7 +60,8 @@ def _is_label(text: str) -> bool:
 def _labels_advertisement(text: str, section: html.HtmlElement, reading: Reading) -> bool:
     """Whether a text is the label of a box inside the story. section: the element below the headline that has it.
 
-    A label that stands alone, or with a byline, is that of the story.
+    Below a standfirst, a label that stands alone or with a byline is that of the story. Further down in the box of the
+    text, any label is an advertisement's, because its slot may be anywhere near it.
     """
     if not _is_label(text):
         return False
@@ -69,8 +72,8 @@ def _labels_advertisement(text: str, section: html.HtmlElement, reading: Reading
     for box in boxes:
         if not _interrupts_text(box):
             continue
-        is_bare_word_in_body = " " not in text and box is not section and not _follows_standfirst(box)
-        if is_bare_word_in_body or _precedes_slot(text, reading) or _has_more_than_label(box, text):
+        is_in_body = box is not section and not _opens_text(box) and not discloses_sponsor(text)
+        if is_in_body or _precedes_slot(text, reading) or _has_more_than_label(box, text):
             return True
     return any(_makes_offer(box, text, reading.page.url) for box in boxes)
 
@@ -80,13 +83,17 @@ def _interrupts_text(box: html.HtmlElement) -> bool:
     return any(map(_is_sentence, box.itersiblings("p", preceding=True))) and _precedes_text(box)
 
 
-def _follows_standfirst(box: html.HtmlElement) -> bool:
-    previous = box.getprevious()
-    return previous is not None and is_marked_as_standfirst(previous)
+def _opens_text(box: html.HtmlElement) -> bool:
+    """Whether a box stands directly between the standfirst and a paragraph that has no link to an advertiser."""
+    previous, following = box.getprevious(), box.getnext()
+    if previous is None or following is None:
+        return False
+    return is_marked_as_standfirst(previous) and following.tag == "p" and following.find(".//a") is None
 
 
 def _precedes_text(box: html.HtmlElement) -> bool:
-    return any(map(_is_sentence, box.itersiblings("p")))
+    sentences = filter(_is_sentence, box.itersiblings("p"))
+    return any(not BYLINE_PART.search(sentence.text_content()) for sentence in sentences)
 
 
 def _precedes_slot(label: str, reading: Reading) -> bool:
@@ -98,8 +105,7 @@ def _has_more_than_label(box: html.HtmlElement, label: str) -> bool:
     """Whether a box has an advertiser's text, or an element without text: a banner, or a slot that a script fills."""
     if box.tag == "p" and discloses_sponsor(label):  # its sentence may go on with a link to the sponsor
         return False
-    elements = box.iterdescendants("div", "ins", "img", "a")
-    return bool(_list_other_texts(box, label)) or any(not element.text_content().strip() for element in elements)
+    return bool(_list_other_texts(box, label) or EMPTY_ELEMENTS(box))
 
 
 def _makes_offer(box: html.HtmlElement, label: str, url: str) -> bool:

@@ -34,7 +34,7 @@ def test_an_advertisement_does_not_make_the_story_sponsored(markup: str) -> None
         make_article("", before=f"{LEAD}<p>Sponsored</p>{BODY}"),
         make_article("", before=f"{LEAD}<div class='byline'><p>Sponsored by Dozewell</p></div>{BODY}"),
         make_article("", before=f"{LEAD}<aside>Paid content</aside><p>By Ida Falk.</p>{BODY}"),
-        make_article(f"{LEAD}<div><b>Paid content</b><p>By Ida Falk</p><p>20 November 2026</p></div>{BODY}"),
+        make_article("", before=f"{LEAD}<div><b>Paid content</b><p>By Ida Falk</p><p>2 May 2026</p></div>{BODY}"),
         make_article(f"<p class='standfirst'>She sleeps well.</p><div>Sponsored</div>{BODY}"),
         make_article(f"<p>Sponsored</p>{BODY}<p>It is <a href='https://shop.example/'>on sale</a>.</p>", after=LEAD),
         make_article(before=f"{LEAD}<p class='disclosure'>This post is sponsored by Dozewell.</p>"),
@@ -50,6 +50,8 @@ def test_a_label_above_the_text_does(markup: str) -> None:
     [
         "<p>Sponsored Content</p><div id='slot'></div>",
         "<p>Sponsored Content</p><iframe src='https://ads.example/'></iframe>",
+        "<p>Sponsored Content</p><amp-ad type='doubleclick'></amp-ad>",
+        "<p><strong>Sponsored Content</strong></p><!-- tag --><script src='https://ads.example/a.js'></script>",
         "<p>Sponsored by Rock</p><a href='/out/1'><img src='/banner.png'></a>",
         "<p>Sponsored by Rock</p><p>Best water of 2027</p>",
         "<p>This content is sponsored by Rock.</p><p>Drink it today.</p>",
@@ -72,3 +74,21 @@ def test_any_content_beside_a_label_in_the_text_is_an_advertisement(content: str
 def test_an_advertisement_may_also_follow_a_standfirst(beside: str, promotion: str | None) -> None:
     top = f"<p class='standfirst'>She sleeps well.</p><div><b>Sponsored by Rock</b>{beside}</div>"
     assert extract_story(make_article("", before=top + BODY)).promotion == promotion
+
+
+@pytest.mark.parametrize("first", [LEAD, "<p class='lead'>She sleeps well.</p>"])
+@pytest.mark.parametrize(
+    "advertisement",
+    [
+        "<div id='slot'></div>",
+        "<figure><a href='https://shop.example/'><img src='/banner.png'></a></figure>",
+        "<p>Our water comes from a rock. <a href='https://shop.example/'>Try it</a></p>",
+    ],
+)
+def test_an_advertisement_need_not_share_a_box_with_its_label(first: str, advertisement: str) -> None:
+    assert extract_story(make_article(f"{first}<p>Sponsored Content</p>{advertisement}{BODY}")).promotion is None
+
+
+def test_a_byline_in_a_header_is_no_text_that_a_label_interrupts() -> None:
+    header = f"<div>{LEAD}<div>Sponsored by Dozewell</div><p>By Ida Falk.</p></div>"
+    assert extract_story(make_article(before=header)).promotion == "sponsored"
