@@ -18,10 +18,8 @@ from aggregator.ranking.undoing import refutes_grave_news, undoes
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import Wording, find_wording, has_wording, stems
 
-MIN_SHARED_WORDS = 2  # of a later headline with the text of the news; it may have one by chance
 _HEARSAY = re.compile(r"\b(?:reportedly|allegedly)\b", re.IGNORECASE)
-_NEW_ARREST = re.compile(r"arrested again|re-?arrested", re.IGNORECASE)
-_NO_OWN_FACT = re.compile(r"\bbe$|'s (?!arrest|case)")  # before "cleared": "yet to be", "Quill's son"
+_HELPING_WORDS = frozenset({"is", "was", "has", "been", "now", "will", "to", "face", "faces"})  # after the name
 _DISPUTES: Sequence[Wording] = ("denial", "doubted death")
 
 
@@ -77,50 +75,59 @@ def _is_taken_back(news: Member, stories: Sequence[Member]) -> bool:
 
 
 def _find_later_stories(reports: Sequence[Member], stories: Sequence[Member]) -> list[Member]:
-    """Return the other news since the first report, newest first. A late "Quill arrested" only repeats that one."""
-    first_at = min(report.at for report in reports)
-    repeats = [report for report in reports if not _reopens_case(report)]
-    others = (story for story in stories if story not in repeats and not story.is_withdrawn and not story.is_promotion)
-    later = (story for story in others if story.at >= first_at)
-    return sorted(later, key=lambda story: story.at, reverse=True)
+    """Return the other stories since the last major news, such as "Quill jailed" or the first report, newest first.
+
+    A late "Quill arrested" only repeats that report.
+    """
+    first = min(reports, key=lambda report: report.at)
+    others = (story for story in stories if not story.is_withdrawn and not story.is_promotion)
+    later = [story for story in others if story.at >= first.at and story.title.lower() != first.title.lower()]
+    later.sort(key=lambda story: story.at, reverse=True)
+    return list(takewhile(lambda story: not _is_new_turn(story, first), later))
+
+
+def _is_new_turn(story: Member, news: Member) -> bool:
+    """Return whether a story such as "Quill charged" or "Quill back in custody" outdates an earlier "Quill cleared"."""
+    if has_wording(story.title, "clearing"):
+        return False
+    is_short_report = _is_short(story) and _speaks_of(story, news)
+    return is_short_report or story.is_major_news or has_wording(story.title, "charge")
 
 
 def _follows_up(later: Member, news: Member) -> bool:
     """Return whether a story tells what came of the news, as "Quill sent home after pier row" may in any words.
 
-    A short headline has no details, so they are taken from its text. A medal on the day of the arrest is other news.
+    Its text names the happening, and its headline shares a detail with the text of the news. A medal on the day of the
+    arrest is other news, and so is a gown at the festival where it took place.
     """
-    if _find_clearing(news, [later]):
+    if _reports_clearing(later, news):
         return True
     names = stems(" ".join(person.name for person in (*news.people, *later.people)))
     details = stems(news.opening) - stems(news.title) - names
-    shared_with_headline = len(details & stems(later.title))
-    is_retold = _has_word_for(later.opening, news)
-    return shared_with_headline >= MIN_SHARED_WORDS or (is_retold and (shared_with_headline > 0 or not details))
+    shares_detail = not details or not details.isdisjoint(stems(later.title))
+    return shares_detail and _has_word_for(later.opening, news)
 
 
 def _find_clearing(news: Member, later: Sequence[Member]) -> Member | None:
-    """Return the newest headline such as "Quill cleared by police" after "Quill arrested".
-
-    It doesn't count once "Quill charged" or "Quill arrested again" has come, and never against "Quill found guilty".
-    """
-    if "arrest" not in news.title.lower():
-        return None
-    current = takewhile(lambda story: not _reopens_case(story), later)
-    return next(filter(_reports_clearing, current), None)
+    """Return the newest headline such as "Quill cleared by police" after "Quill arrested"."""
+    return next((story for story in later if _reports_clearing(story, news)), None)
 
 
-def _reopens_case(story: Member) -> bool:
-    return has_wording(story.title, "charge") or _NEW_ARREST.search(story.title) is not None
-
-
-def _reports_clearing(story: Member) -> bool:
-    """Return whether a headline has a clearing as a fact. "Quill not cleared" and "Quill's son cleared" don't."""
+def _reports_clearing(story: Member, news: Member) -> bool:
+    """Return whether a headline says as a fact that the arrested person is cleared. A verdict is never cleared so."""
     title = story.title.lower().replace("’", "'")
-    if title.endswith("?"):
+    if "arrest" not in news.title.lower() or title.endswith("?"):
         return False
     beginnings = (title[: cue.start()].rstrip() for cue in find_wording(title, "clearing"))
-    return any(not has_wording(words, "unreal") and not _NO_OWN_FACT.search(words) for words in beginnings)
+    return any(_ends_with_subject(beginning, news) for beginning in beginnings)
+
+
+def _ends_with_subject(beginning: str, news: Member) -> bool:
+    """Return whether a headline begins as "Quill is" does, and not as "Quill is not" or "Husband of Quill" do."""
+    words = [word for word in beginning.split() if word not in _HELPING_WORDS]
+    if not words or "of" in words or has_wording(beginning, "unreal"):
+        return False
+    return words[-1] in news.title.lower().replace("’", "'").split()
 
 
 def _states_major_news(story: Member) -> bool:

@@ -89,7 +89,7 @@ def report_text(title, hour, body, language="en"):
     [
         ("Zora Quill cleared by police after a night in a cell", ""),
         ("Zora Quill will face no further action, her lawyer says", ""),
-        ("Zora Quill sent home after the row at Fenwick Pier", ""),
+        ("Zora Quill sent home after the row at Fenwick Pier", FACTS),
         ("Zora Quill back at home as police admit their mistake", FACTS),
     ],
 )
@@ -118,6 +118,8 @@ def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
         (["Zora Quill yet to be cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by police?"], "Zora Quill arrested"),
         (["Zora Quill's son cleared by police"], "Zora Quill arrested"),
+        (["Son of Zora Quill cleared by police"], "Zora Quill arrested"),
+        (["Driver cleared by police in Zora Quill crash"], "Zora Quill arrested"),
     ],
 )
 def test_a_clearing_replaces_a_short_arrest_that_leads_by_the_usual_rules(later, lead):
@@ -130,8 +132,17 @@ def test_a_clearing_replaces_a_short_arrest_that_leads_by_the_usual_rules(later,
     [
         ["Zora Quill found guilty", "Zora Quill cleared of one lesser count"],
         ["Zora Quill arrested", "Zora Quill cleared by police", "Zora Quill arrested again"],
+        ["Zora Quill arrested", "Zora Quill cleared of assault", "Zora Quill arrested for second time"],
+        ["Zora Quill arrested", "Zora Quill cleared of assault", "Zora Quill found guilty"],
+        ["Zora Quill arrested", "Zora Quill cleared of assault", "Zora Quill back in custody"],
     ],
 )
 def test_a_clearing_replaces_neither_a_verdict_nor_a_second_arrest(titles):
     stories = [report(MEDAL, 0, "en"), *(report(title, hour) for hour, title in enumerate(titles, 1))]
     assert "cleared" not in choose_headline(stories, "en").title
+
+
+def test_later_light_news_from_the_same_place_does_not_hide_an_arrest():
+    arrest = report_text("Zora Quill arrested", 1, FACTS, None)
+    gown = report_text("Zora Quill stuns in a red gown at Fenwick Pier", 2, "She wore red.")
+    assert choose_headline([arrest, gown], "en") == arrest
