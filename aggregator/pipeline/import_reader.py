@@ -134,7 +134,7 @@ class ImportReader:
         values = map_fields(fields)
         url = values["url"] or fields.get(self._url_column) or ""
         text = str(values["body"] or "")
-        return RecordOutline(normalise_url(str(url)), len(text), bool(values["published"]), str(values["title"]), text)
+        return RecordOutline(normalise_url(str(url)), len(text), bool(values["published"]), text)
 
 
 def _unwrap_single(value: Any) -> Any:

@@ -9,6 +9,7 @@ from typing import Any
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
 MAX_TEASER_SHARE = 0.5  # of the text of its story
+ELLIPSIS = re.compile(r"…|\.\.\.|&hellip;")  # "Read more" may follow it
 SIDE_LIST_NAME = re.compile(r"(?:revision|version|history|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$", re.I)
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
@@ -16,12 +17,11 @@ IsRecord = Callable[[Mapping[str, Any]], bool]
 
 @dataclass(frozen=True, slots=True)
 class RecordOutline:
-    """What is needed to compare records. url: in its canonical form, or empty."""
+    """What is needed to compare records. url: in its canonical form, or empty. text_chars: the length of `text`."""
 
     url: str = ""
     text_chars: int = 0
     has_date: bool = False
-    title: str = ""
     text: str = ""
 
 
@@ -186,14 +186,11 @@ def _choose_owner(records: list[tuple[_DocumentPart, RecordOutline]], main: _Doc
 
 
 def _is_teaser_of(record: RecordOutline, story: RecordOutline) -> bool:
-    """Return whether a record is the story cut short. A post that has lost a paragraph is not."""
-    start = record.text.removesuffix("...").rstrip(" […]")
-    is_start = record.text_chars < story.text_chars and story.text.startswith(start)
-    if is_start and start != record.text:
+    """Return whether a record is the start of the story, or much shorter than it."""
+    if record.text_chars < MAX_TEASER_SHARE * story.text_chars:
         return True
-    is_much_shorter = record.text_chars < MAX_TEASER_SHARE * story.text_chars
-    ends_within_sentence = is_start and start[-1:].isalnum()
-    return is_much_shorter and (record.title == story.title or not record.text_chars or ends_within_sentence)
+    start = ELLIPSIS.split(record.text)[0].rstrip(" [")
+    return record.text_chars < story.text_chars and story.text.startswith(start)
 
 
 def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:
