@@ -65,8 +65,7 @@ def score_meaning(
 
 def _is_own_band_as_plain_words(meaning: Meaning, hit: NameHit, story: StoryState, gazetteer: Gazetteer) -> bool:
     """Whether the text has the name of a project's band only in lower case, so that its headline's capitals mislead."""
-    members = {member for person_id in meaning.people for member in gazetteer.own_band_members(person_id)}
-    if not members or members & story.identified_ids:
+    if not any(map(gazetteer.own_band_members, meaning.people)):
         return False
     spellings = re.findall(rf"\b{re.escape(hit.name)}\b", story.passage("body").text.original, re.IGNORECASE)
     return bool(spellings) and all(map(str.islower, spellings))

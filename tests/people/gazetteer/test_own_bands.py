@@ -90,3 +90,8 @@ def test_the_journal_may_have_changes_for_the_name_of_a_band(write_band, change,
     Journal(path).write(change, at=NOON)
     assert ("zorvanauts" in load(path).entries) == is_listed
     assert find_problems(load(path), NOON.date()) == ()
+
+
+def test_a_member_makes_no_band_of_plain_words(write_band):
+    body = f"{STAR} slipped on wet paint in her kitchen, the singer said. Her concert goes ahead."
+    assert list_tags(write_band("Wet Paint"), f"{STAR} Slips on Wet Paint at Home", body) == ["tamsin-orrery"]
