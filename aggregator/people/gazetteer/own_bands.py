@@ -4,11 +4,10 @@ from dataclasses import replace
 
 from aggregator.people.gazetteer.entry import BAND, FROM_USER, Alias, Entry, Group
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.vocabulary import is_dictionary_word, load_vocabulary
+from aggregator.people.spelling.vocabulary import MIN_COINED_CHARS, is_dictionary_word, load_vocabulary
 
 MUSIC_KINDS = ("band", "duo")
 FAME = 2  # as for a person in the people file
-MIN_COINED_CHARS = 4  # a shorter word may be an abbreviation
 
 
 def is_own_band(group: Group) -> bool:

@@ -13,10 +13,9 @@ from aggregator.people.resolving.respelled import RESPELLED_RULE
 from aggregator.people.resolving.roles import LEAD_CHARS
 from aggregator.people.resolving.state import StoryState
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.vocabulary import is_dictionary_word, load_vocabulary
+from aggregator.people.spelling.vocabulary import MIN_COINED_CHARS, is_dictionary_word, load_vocabulary
 
 MEMBER_RULE = "member after their band"
-MIN_COINED_CHARS = 4  # three letters are often an abbreviation
 MAX_MEMBER_CHARS = 40
 
 _MEMBER_AFTER_BAND = re.compile(r" [Mm]embers?\b|['’]s? (?P<name>[A-Z]\w+)\b(?! [A-Z])")

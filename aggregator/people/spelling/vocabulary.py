@@ -11,6 +11,7 @@ from aggregator.text.wordlists import load_dictionary, read_list
 
 DATA = Path(__file__).parent.parent / "data"
 MIN_GIVEN_NAME_CHARS = 3  # shorter ones prove nothing: "an", "do" and "so" are names too
+MIN_COINED_CHARS = 4  # of a word that is made up as a name; a shorter one may be an abbreviation
 # Each inflected ending, with what replaces it in the base form.
 _INFLECTIONS = (("ies", "y"), ("es", ""), ("s", ""), ("ed", ""), ("ed", "e"), ("d", ""), ("ing", ""), ("ing", "e"))
 _INFLECTION_LAST_LETTERS = ("s", "d", "g")

@@ -11,10 +11,9 @@ from aggregator.people.gazetteer.imports.foreign import PersonRow
 from aggregator.people.gazetteer.imports.lookup import PeopleLookup
 from aggregator.people.gazetteer.imports.occupations import TOPICS
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.vocabulary import is_dictionary_word, load_vocabulary
+from aggregator.people.spelling.vocabulary import MIN_COINED_CHARS, is_dictionary_word, load_vocabulary
 from aggregator.people.word_lists import WordLists
 
-MIN_COINED_CHARS = 4  # a shorter word may be an abbreviation
 _OTHER_LANGUAGES = ("de", "es", "fr", "it", "pt")
 
 
