@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import dropwhile, takewhile
 
+from aggregator.happenings.promotions import discloses_commission
 from aggregator.reading.body.other_stories import (
     MAX_SUMMARY_WORDS,
     MIN_PROSE_WORDS,
@@ -45,7 +46,7 @@ def find_own_text(blocks: Sequence[Block], headline: DomNode) -> OwnText | None:
     for block in dropwhile(lambda block: headline not in block.node.path(), blocks):
         boxes = list(takewhile(lambda node: node not in headline_path, block.node.path()))
         is_text = _is_sentence(block) or (_may_be_whole_post(block) and any(map(_is_post_content, boxes)))
-        if not is_text or headline in block.node.path():
+        if not is_text or headline in block.node.path() or _is_side_note(block.text):
             continue
         is_in_header = any(node.tag == "header" for node in block.node.path())
         if is_in_header or any(map(_is_no_text, boxes)):
@@ -82,13 +83,16 @@ def find_teasers(outside: Sequence[Block], kept: set[DomNode]) -> set[DomNode]:
 
 
 def _may_be_whole_post(block: Block) -> bool:
-    """Return whether a paragraph is neither a credit nor an introduction, after which the story goes on elsewhere."""
+    """Return whether a paragraph is neither a label nor an introduction, after which the story goes on elsewhere."""
     if block.node.tag != "p" or block.link_density > TEASER_LINK_DENSITY or block.text.endswith(":"):
         return False
-    if ends_sentence(block.text):
-        return True
-    is_credit = PHOTO_CREDIT.match(block.text) or AGENCY_CREDIT.search(block.text)
-    return block.words >= MIN_PROSE_WORDS and not is_credit
+    return ends_sentence(block.text) or block.words >= MIN_PROSE_WORDS
+
+
+def _is_side_note(text: str) -> bool:
+    """Return whether a line is the credit of a picture, or says that links earn a commission."""
+    is_credit = PHOTO_CREDIT.match(text) or (AGENCY_CREDIT.search(text) and not ends_sentence(text))
+    return bool(is_credit) or discloses_commission(text)
 
 
 def _is_post_content(node: DomNode) -> bool:
@@ -103,13 +107,13 @@ def _is_no_text(node: DomNode) -> bool:
 def _is_teaser_link(block: Block) -> bool:
     if CROSS_REFERENCE.match(block.text):
         return False
-    return (is_linked_heading(block) or leads_to_story(block)) and not _stays_on_page(block)
+    return (is_linked_heading(block) or leads_to_story(block)) and not _links_to_parts(block)
 
 
-def _stays_on_page(block: Block) -> bool:
-    """Return whether a block links only to parts of its own page, as the entries of a live blog do."""
+def _links_to_parts(block: Block) -> bool:
+    """Return whether a block links only to parts of a page, as the entries of a live blog do."""
     targets = [link.get("href", "") for link in block.node.element.iter("a")]
-    return bool(targets) and all(target.startswith(("#", "?")) for target in targets)
+    return bool(targets) and all("#" in target or target.startswith("?") for target in targets)
 
 
 def _is_prose(block: Block) -> bool:

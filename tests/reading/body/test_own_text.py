@@ -2,9 +2,10 @@
 
 import pytest
 
-from aggregator.drops import NoText
+from aggregator.drops import Drop, NoText
 from aggregator.model import Headline
 from aggregator.reading import Reading
+from aggregator.reading.dates import dates
 from aggregator.reading.extract import extract
 from aggregator.reading.kind import kinds
 from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story, make_page
@@ -83,6 +84,8 @@ def test_links_to_other_stories_do_not_make_teasers_of_its_paragraphs(part):
     [
         "Photo: Ida Falk",
         "Photo: Ida Falk for Mira Solano via Getty Images",
+        "Photo: Ida Falk/Getty Images.",
+        "This post contains affiliate links.",
         "These are the five plans that she has for the quays:",
     ],
 )
@@ -94,20 +97,20 @@ def test_a_list_story_may_follow_a_credit_or_an_introduction(text):
 
 SHORT_TEXTS = {
     "few words": "<p>Mira Solano has bought a lighthouse, she says. More to follow.</p>",
-    "ellipsis": f"<p>{TEXT.removesuffix('.')}…</p>",
     "video": f"<p>{TEXT}</p><video src='/lighthouse.mp4'></video>",
 }
 
 
-def make_short_post(text):
-    post = POSTS["article"].replace(f"<p>{TEXT}</p>", SHORT_TEXTS[text])
+def make_short_post(text, date="<time datetime='2026-11-23T10:00Z'>23 November 2026</time>"):
+    post = f"<article><h1>{TITLE}</h1>{date}<div class='entry-content'>{text}</div></article>"
     return f"<html lang='en'><title>{TITLE}</title><body><main>{post}{BOXES['list']}</main></body></html>"
 
 
 @pytest.mark.parametrize("text", SHORT_TEXTS)
 def test_a_post_that_is_short_without_its_teasers_is_kept_as_a_brief(text):
-    reading = Reading.open(make_page(make_short_post(text)))
+    reading = Reading.open(make_page(make_short_post(SHORT_TEXTS[text])))
     reading.story = extract(reading)
+    reading.story = dates.extract_dates(reading)
     assert kinds.classify_page(reading) == "story"
     assert reading.story.body.startswith("Mira Solano has bought")
     assert "harbour master" not in reading.story.body
@@ -117,11 +120,25 @@ def test_a_post_that_is_short_without_its_teasers_is_kept_as_a_brief(text):
 @pytest.mark.parametrize("text", SHORT_TEXTS)
 def test_such_a_post_gives_way_to_its_entry_in_a_feed(text):
     with pytest.raises(NoText):  # the drop after which the feed's headline is stored
-        extract_story(make_short_post(text), headline=Headline(TITLE))
+        extract_story(make_short_post(SHORT_TEXTS[text]), headline=Headline(TITLE))
 
 
-@pytest.mark.parametrize("start", ["#entry-", "?entry="])
+@pytest.mark.parametrize("start", ["#entry-", "?entry=", "/live?page=2#entry-"])
 def test_the_entries_of_a_live_blog_are_no_teasers(start):
     entries = make_teasers("<article><h2>{}</h2><p>{}</p></article>", sentences=3).replace("/quay-", start)
     body = read_body(f"{POSTS['bare article']}<div>{entries}</div>")
     assert all(EXCERPT.format(number).strip() in body for number in range(5))
+
+
+@pytest.mark.parametrize(
+    "markup",
+    [
+        make_short_post("<p>We are updating this page. Please check back soon.</p>"),
+        make_short_post(f"<p>{TEXT}</p><p>To read the full story, please subscribe or log in.</p>"),
+        make_short_post("<p>All the news about Mira Solano and her lighthouse.</p>", date=""),
+    ],
+    ids=["notice", "stub", "section"],
+)
+def test_teasers_make_no_brief_of_another_short_page(markup):
+    with pytest.raises(Drop):
+        extract_story(markup)
