@@ -23,6 +23,7 @@ WORD = re.compile(r"[^\W\d_]{2}")
 BYLINE_PART = re.compile(r"^[Bb]y(?:$| [A-Z])|^Share$|^.{0,20}\b\d\d?\b.{0,15}\b(?:20\d\d|ago|min read)$")
 BETWEEN_LABEL_AND_SLOT = r"</(?:p|span|b|strong|em|small|div|h\d)>|<br ?/?>|<!--[^>]{0,200}>"
 SLOT_AFTER_LABEL = rf"(?:\s{{0,200}}(?:{BETWEEN_LABEL_AND_SLOT})){{0,3}}\s{{0,200}}<(?:iframe|script)"
+SLOT_BEFORE_LABEL = r"</(?:iframe|script)>(?:\s{0,200}<[a-z][^>]{0,200}>){0,2}\s{0,200}"
 IS_AUTHOR = "@rel='author' or contains(@class, 'author') or contains(@href, 'author')"
 TEXTS_WITHOUT_BYLINE = etree.XPath(f".//text()[not(parent::time or parent::*[{IS_AUTHOR}])]")
 EMPTY_ELEMENTS = etree.XPath(".//*[not(normalize-space() or self::br or self::hr or self::i or ancestor-or-self::svg)]")
@@ -72,8 +73,8 @@ def _labels_advertisement(text: str, section: html.HtmlElement, reading: Reading
     for box in boxes:
         if not _interrupts_text(box):
             continue
-        is_in_body = box is not section and not _opens_text(box) and not discloses_sponsor(text)
-        if is_in_body or _precedes_slot(text, reading) or _has_more_than_label(box, text):
+        is_in_body = box is not section and not _opens_text(box, reading.page.url) and not discloses_sponsor(text)
+        if is_in_body or _is_beside_slot(text, reading) or _has_more_than_label(box, text):
             return True
     return any(_makes_offer(box, text, reading.page.url) for box in boxes)
 
@@ -83,12 +84,12 @@ def _interrupts_text(box: html.HtmlElement) -> bool:
     return any(map(_is_sentence, box.itersiblings("p", preceding=True))) and _precedes_text(box)
 
 
-def _opens_text(box: html.HtmlElement) -> bool:
+def _opens_text(box: html.HtmlElement, url: str) -> bool:
     """Whether a box stands directly between the standfirst and a paragraph that has no link to an advertiser."""
     previous, following = box.getprevious(), box.getnext()
-    if previous is None or following is None:
+    if previous is None or following is None or following.tag != "p":
         return False
-    return is_marked_as_standfirst(previous) and following.tag == "p" and following.find(".//a") is None
+    return is_marked_as_standfirst(previous) and not any(_leads_off_site(link, url) for link in following.iter("a"))
 
 
 def _precedes_text(box: html.HtmlElement) -> bool:
@@ -96,9 +97,10 @@ def _precedes_text(box: html.HtmlElement) -> bool:
     return any(not BYLINE_PART.search(sentence.text_content()) for sentence in sentences)
 
 
-def _precedes_slot(label: str, reading: Reading) -> bool:
-    """Whether a frame or a script follows the label. The tree has neither, so this looks at the markup."""
-    return re.search(re.escape(label) + SLOT_AFTER_LABEL, reading.text) is not None
+def _is_beside_slot(label: str, reading: Reading) -> bool:
+    """Whether a frame or a script is next to the label. The tree has neither, so this looks at the markup."""
+    patterns = (re.escape(label) + SLOT_AFTER_LABEL, SLOT_BEFORE_LABEL + re.escape(label))
+    return any(re.search(pattern, reading.text) for pattern in patterns)
 
 
 def _has_more_than_label(box: html.HtmlElement, label: str) -> bool:

@@ -50,6 +50,7 @@ def test_a_label_above_the_text_does(markup: str) -> None:
     [
         "<p>Sponsored Content</p><div id='slot'></div>",
         "<p>Sponsored Content</p><iframe src='https://ads.example/'></iframe>",
+        "<script src='https://ads.example/a.js'></script><p>Sponsored Content</p>",
         "<p>Sponsored Content</p><amp-ad type='doubleclick'></amp-ad>",
         "<p><strong>Sponsored Content</strong></p><!-- tag --><script src='https://ads.example/a.js'></script>",
         "<p>Sponsored by Rock</p><a href='/out/1'><img src='/banner.png'></a>",
@@ -92,3 +93,9 @@ def test_an_advertisement_need_not_share_a_box_with_its_label(first: str, advert
 def test_a_byline_in_a_header_is_no_text_that_a_label_interrupts() -> None:
     header = f"<div>{LEAD}<div>Sponsored by Dozewell</div><p>By Ida Falk.</p></div>"
     assert extract_story(make_article(before=header)).promotion == "sponsored"
+
+
+def test_the_text_below_a_label_may_link_to_its_own_site() -> None:
+    top = "<p class='standfirst'>She sleeps well.</p><p>Sponsored by Dozewell</p>"
+    first = "<p><a href='/tag/mira-solano'>Mira Solano</a> has a new bed.</p>"
+    assert extract_story(make_article(top + first + BODY)).promotion == "sponsored"
