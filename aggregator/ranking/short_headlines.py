@@ -10,6 +10,7 @@ from itertools import takewhile
 
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import is_english_or_unknown
+from aggregator.people.english import FUNCTION_WORDS
 from aggregator.ranking.developments import is_denial
 from aggregator.ranking.headline import MIN_WORDS, best_title, is_teaser
 from aggregator.ranking.member import Member
@@ -125,9 +126,10 @@ def _reports_clearing(story: Member, news: Member) -> bool:
 def _ends_with_subject(beginning: str, news: Member) -> bool:
     """Return whether a headline begins as "Quill is" does, and not as "Quill is not" or "Husband of Quill" do."""
     words = [word for word in beginning.split() if word not in _HELPING_WORDS]
-    if not words or "of" in words or has_wording(beginning, "unreal"):
+    if not words or not FUNCTION_WORDS.isdisjoint(words[1:-1]) or has_wording(beginning, "unreal"):
         return False
-    return words[-1] in news.title.lower().replace("’", "'").split()
+    subject, _, _ = news.title.lower().replace("’", "'").partition("arrest")
+    return words[-1] in subject.split()
 
 
 def _states_major_news(story: Member) -> bool:

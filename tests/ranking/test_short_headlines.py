@@ -118,6 +118,8 @@ def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
         (["Zora Quill yet to be cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by police?"], "Zora Quill arrested"),
         (["Zora Quill's son cleared by police"], "Zora Quill arrested"),
+        (["Bodyguard for Zora Quill cleared by police"], "Zora Quill arrested"),
+        (["Zora Quill cleared by doctors"], "Zora Quill arrested"),
         (["Son of Zora Quill cleared by police"], "Zora Quill arrested"),
         (["Driver cleared by police in Zora Quill crash"], "Zora Quill arrested"),
     ],
