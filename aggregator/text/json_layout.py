@@ -9,7 +9,7 @@ from typing import Any
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
 MAX_TEASER_SHARE = 0.5  # of the text of its story
-ELLIPSIS = re.compile(r"…|\.\.\.|&hellip;")  # "Read more" may follow it
+MAX_CLOSING_WORDS = 3  # of a teaser, such as "… Read more"
 SIDE_LIST_NAME = re.compile(r"(?:revision|version|history|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$", re.I)
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
@@ -189,8 +189,8 @@ def _is_teaser_of(record: RecordOutline, story: RecordOutline) -> bool:
     """Return whether a record is the start of the story, or much shorter than it."""
     if record.text_chars < MAX_TEASER_SHARE * story.text_chars:
         return True
-    start = ELLIPSIS.split(record.text)[0].rstrip(" [")
-    return record.text_chars < story.text_chars and story.text.startswith(start)
+    start = record.text.split()[:-MAX_CLOSING_WORDS]
+    return record.text_chars < story.text_chars and story.text.split()[: len(start)] == start
 
 
 def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:

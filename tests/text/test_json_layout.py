@@ -112,8 +112,8 @@ def test_a_longer_list_without_texts_does_not_keep_the_stories_out():
     [
         ("revisions", BOAT | {"body": "It sank at noon, because its captain was drunk, a witness said."}, 1),
         ("post_comments", BOAT | {"body": "I saw it sink, and I have never seen the like."}, 5),
-        ("earlier", BOAT | {"body": "It sank at about noon."}, 1),
-        ("earlier", BOAT | {"title": "Drunk", "body": "It sank, a drunk said."}, 1),
+        ("earlier", BOAT | {"body": "She sank at about noon."}, 1),
+        ("earlier", BOAT | {"title": "Drunk", "body": "A drunk sank it at noon."}, 1),
     ],
 )
 def test_a_revision_or_a_comment_does_not_replace_its_post(name, record, count):
@@ -122,6 +122,6 @@ def test_a_revision_or_a_comment_does_not_replace_its_post(name, record, count):
     assert "not used" in notes
 
 
-@pytest.mark.parametrize("body", ["It sank", "It sank at noon", "It sank at […]", "It sank... More", "Gone."])
+@pytest.mark.parametrize("body", ["It sank", "It sank at noon", "It sank at […]", "It\nsank [more]", "Gone."])
 def test_the_start_of_a_story_is_its_teaser_under_any_headline(body):
     assert find({"items": STORIES, "latest": [BOAT | {"title": "Sunk", "body": body}] * 3})[0] == STORIES
