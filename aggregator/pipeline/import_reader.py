@@ -133,8 +133,7 @@ class ImportReader:
     def _outline(self, fields: Mapping[str, Any]) -> RecordOutline:
         values = map_fields(fields)
         url = values["url"] or fields.get(self._url_column) or ""
-        text = str(values["body"] or "")
-        return RecordOutline(normalise_url(str(url)), len(text), bool(values["published"]), text)
+        return RecordOutline(normalise_url(str(url)), len(str(values["body"] or "")), bool(values["published"]))
 
 
 def _unwrap_single(value: Any) -> Any:

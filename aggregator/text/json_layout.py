@@ -1,15 +1,12 @@
 """Finds the records in a JSON document, which may have several lists of them among other data."""
 
 import re
-from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
-MAX_TEASER_SHARE = 0.5  # of the text of its story
-MAX_CLOSING_WORDS = 3  # of a teaser, such as "… Read more"
 SIDE_LIST_NAME = re.compile(r"(?:revision|version|history|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$", re.I)
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
@@ -17,12 +14,11 @@ IsRecord = Callable[[Mapping[str, Any]], bool]
 
 @dataclass(frozen=True, slots=True)
 class RecordOutline:
-    """What is needed to compare records. url: in its canonical form, or empty. text_chars: the length of `text`."""
+    """What is needed to compare records. url: in its canonical form, or empty."""
 
     url: str = ""
     text_chars: int = 0
     has_date: bool = False
-    text: str = ""
 
 
 Outline = Callable[[Mapping[str, Any]], RecordOutline]
@@ -133,16 +129,17 @@ class RecordFinder:
         return [part for part in candidates if part is main or fields & set(map(frozenset, _objects(part.items)))]
 
     def _merge(self, parts: list[_DocumentPart], main: _DocumentPart | None) -> list[Any]:
-        """Return the items of the parts. Each URL is taken from one part only."""
+        """Return the items of the parts. Each URL is taken from the part with most text, so that no teaser wins.
+
+        A revision or a comment may be longer than its post, so their lists come last.
+        """
         rows = []
         for part in parts:
             for item in part.items:
                 is_record = isinstance(item, dict) and self.is_record(item)
                 rows.append((part, item, self.outline(item) if is_record else RecordOutline()))
-        rivals = defaultdict(list)
-        for part, _, outline in rows:
-            rivals[outline.url].append((part, outline))
-        owners = {url: _choose_owner(records, main) for url, records in rivals.items()}
+        best_last = sorted(rows, key=lambda row: (not row[0].is_side_list, row[2].text_chars, row[0] is main))
+        owners = {outline.url: part for part, _, outline in best_last}
         return [item for part, item, outline in rows if not outline.url or owners[outline.url] is part]
 
     def _has_text_or_date(self, items: Sequence[Any]) -> bool:
@@ -172,25 +169,6 @@ class RecordFinder:
         if any(isinstance(value, str) and value.startswith("http") for value in item.values()):
             return False  # it may be a story with links to related ones
         return any(isinstance(value, list) and self._has_titled_record(value) for value in item.values())
-
-
-def _choose_owner(records: list[tuple[_DocumentPart, RecordOutline]], main: _DocumentPart | None) -> _DocumentPart:
-    """Return the part whose record is the story, among these records of one URL.
-
-    That is the main part, unless it has only a teaser. A longer text may well be a revision with a retracted claim.
-    """
-    records = [(part, outline) for part, outline in records if not part.is_side_list] or records
-    longest_part, longest = max(records, key=lambda record: record[1].text_chars)
-    has_story = any(part is main and not _is_teaser_of(outline, longest) for part, outline in records)
-    return main if main and has_story else longest_part
-
-
-def _is_teaser_of(record: RecordOutline, story: RecordOutline) -> bool:
-    """Return whether a record is the start of the story, or much shorter than it."""
-    if record.text_chars < MAX_TEASER_SHARE * story.text_chars:
-        return True
-    start = record.text.split()[:-MAX_CLOSING_WORDS]
-    return record.text_chars < story.text_chars and story.text.split()[: len(start)] == start
 
 
 def _objects(items: Sequence[Any]) -> list[dict[str, Any]]:

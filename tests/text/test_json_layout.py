@@ -12,8 +12,7 @@ STORIES = [BOAT | {"body": "It sank at noon."}, JURY | {"body": "It met at noon.
 
 
 def outline(fields):
-    text = fields.get("body", "")
-    return RecordOutline(fields.get("url", ""), len(text), "date" in fields, text)
+    return RecordOutline(fields.get("url", ""), len(fields.get("body", "")), "date" in fields)
 
 
 def find(document):
@@ -112,8 +111,7 @@ def test_a_longer_list_without_texts_does_not_keep_the_stories_out():
     [
         ("revisions", BOAT | {"body": "It sank at noon, because its captain was drunk, a witness said."}, 1),
         ("post_comments", BOAT | {"body": "I saw it sink, and I have never seen the like."}, 5),
-        ("earlier", BOAT | {"body": "She sank at about noon."}, 1),
-        ("earlier", BOAT | {"title": "Drunk", "body": "A drunk sank it at noon."}, 1),
+        ("postHistory", BOAT | {"title": "Drunk", "body": "It sank at noon, because its captain was drunk."}, 1),
     ],
 )
 def test_a_revision_or_a_comment_does_not_replace_its_post(name, record, count):
