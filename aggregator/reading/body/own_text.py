@@ -46,7 +46,7 @@ def find_own_text(blocks: Sequence[Block], headline: DomNode) -> OwnText | None:
     for block in dropwhile(lambda block: headline not in block.node.path(), blocks):
         boxes = list(takewhile(lambda node: node not in headline_path, block.node.path()))
         is_text = _is_sentence(block) or (_may_be_whole_post(block) and any(map(_is_post_content, boxes)))
-        if not is_text or headline in block.node.path() or _is_side_note(block.text):
+        if not is_text or headline in block.node.path() or _is_side_note(block):
             continue
         is_in_header = any(node.tag == "header" for node in block.node.path())
         if is_in_header or any(map(_is_no_text, boxes)):
@@ -89,10 +89,11 @@ def _may_be_whole_post(block: Block) -> bool:
     return ends_sentence(block.text) or block.words >= MIN_PROSE_WORDS
 
 
-def _is_side_note(text: str) -> bool:
+def _is_side_note(block: Block) -> bool:
     """Return whether a line is the credit of a picture, or says that links earn a commission."""
-    is_credit = PHOTO_CREDIT.match(text) or (AGENCY_CREDIT.search(text) and not ends_sentence(text))
-    return bool(is_credit) or discloses_commission(text)
+    may_be_post = _is_sentence(block) and ":" not in block.text  # such as "Photos from the pier show her with a dog."
+    is_credit = PHOTO_CREDIT.match(block.text) or AGENCY_CREDIT.search(block.text)
+    return (bool(is_credit) and not may_be_post) or discloses_commission(block.text)
 
 
 def _is_post_content(node: DomNode) -> bool:

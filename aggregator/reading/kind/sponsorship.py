@@ -73,7 +73,7 @@ def _labels_advertisement(text: str, section: html.HtmlElement, reading: Reading
     for box in boxes:
         if not _interrupts_text(box):
             continue
-        is_in_body = box is not section and not _opens_text(box, reading.page.url) and not discloses_sponsor(text)
+        is_in_body = box is not section and not _opens_text(box) and not discloses_sponsor(text)
         if is_in_body or _is_beside_slot(text, reading) or _has_more_than_label(box, text):
             return True
     return any(_makes_offer(box, text, reading.page.url) for box in boxes)
@@ -84,12 +84,12 @@ def _interrupts_text(box: html.HtmlElement) -> bool:
     return any(map(_is_sentence, box.itersiblings("p", preceding=True))) and _precedes_text(box)
 
 
-def _opens_text(box: html.HtmlElement, url: str) -> bool:
-    """Whether a box stands directly between the standfirst and a paragraph that has no link to an advertiser."""
+def _opens_text(box: html.HtmlElement) -> bool:
+    """Whether a box stands directly between the standfirst and a sentence without a link, which is no advertisement."""
     previous, following = box.getprevious(), box.getnext()
     if previous is None or following is None or following.tag != "p":
         return False
-    return is_marked_as_standfirst(previous) and not any(_leads_off_site(link, url) for link in following.iter("a"))
+    return is_marked_as_standfirst(previous) and _is_sentence(following) and following.find(".//a") is None
 
 
 def _precedes_text(box: html.HtmlElement) -> bool:

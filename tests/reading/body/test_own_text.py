@@ -142,3 +142,8 @@ def test_the_entries_of_a_live_blog_are_no_teasers(start):
 def test_teasers_make_no_brief_of_another_short_page(markup):
     with pytest.raises(Drop):
         extract_story(markup)
+
+
+def test_a_post_may_begin_like_a_credit():
+    text = "Photos from the pier show Mira Solano at the door of the lighthouse that she has bought, with a small dog."
+    assert read_body(POSTS["article"].replace(TEXT, text) + BOXES["long cards"]) == text

@@ -82,6 +82,8 @@ def test_an_advertisement_may_also_follow_a_standfirst(beside: str, promotion: s
     "advertisement",
     [
         "<div id='slot'></div>",
+        "<p><ins></ins></p>",
+        "<p><a href='/go/rock'>Try our water.</a></p>",
         "<figure><a href='https://shop.example/'><img src='/banner.png'></a></figure>",
         "<p>Our water comes from a rock. <a href='https://shop.example/'>Try it</a></p>",
     ],
@@ -93,9 +95,3 @@ def test_an_advertisement_need_not_share_a_box_with_its_label(first: str, advert
 def test_a_byline_in_a_header_is_no_text_that_a_label_interrupts() -> None:
     header = f"<div>{LEAD}<div>Sponsored by Dozewell</div><p>By Ida Falk.</p></div>"
     assert extract_story(make_article(before=header)).promotion == "sponsored"
-
-
-def test_the_text_below_a_label_may_link_to_its_own_site() -> None:
-    top = "<p class='standfirst'>She sleeps well.</p><p>Sponsored by Dozewell</p>"
-    first = "<p><a href='/tag/mira-solano'>Mira Solano</a> has a new bed.</p>"
-    assert extract_story(make_article(top + first + BODY)).promotion == "sponsored"
