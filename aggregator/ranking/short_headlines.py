@@ -126,10 +126,11 @@ def _reports_clearing(story: Member, news: Member) -> bool:
 def _ends_with_subject(beginning: str, news: Member) -> bool:
     """Return whether a headline begins as "Quill is" does, and not as "Quill is not" or "Husband of Quill" do."""
     words = [word for word in beginning.split() if word not in _HELPING_WORDS]
-    if not words or not FUNCTION_WORDS.isdisjoint(words[1:-1]) or has_wording(beginning, "unreal"):
+    may_be_about_another = "'s " in beginning or not FUNCTION_WORDS.isdisjoint(words[1:-1])
+    if not words or may_be_about_another or has_wording(beginning, "unreal"):
         return False
-    subject, _, _ = news.title.lower().replace("’", "'").partition("arrest")
-    return words[-1] in subject.split()
+    names = [person.name for person in news.people] + [unlisted.name for unlisted in news.names]
+    return words[-1] in " ".join(names).lower().replace("’", "'").split()
 
 
 def _states_major_news(story: Member) -> bool:

@@ -117,9 +117,11 @@ def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
         (["Zora Quill could be cleared by police"], "Zora Quill arrested"),
         (["Zora Quill yet to be cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by police?"], "Zora Quill arrested"),
-        (["Zora Quill's son cleared by police"], "Zora Quill arrested"),
+        (["Zora Quill's son Tom Quill cleared by police"], "Zora Quill arrested"),
         (["Bodyguard for Zora Quill cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by doctors"], "Zora Quill arrested"),
+        (["Zora Quill cleared of cancer"], "Zora Quill arrested"),
+        (["Zora Quill cleared by detectives"], "Zora Quill cleared by detectives"),
         (["Son of Zora Quill cleared by police"], "Zora Quill arrested"),
         (["Driver cleared by police in Zora Quill crash"], "Zora Quill arrested"),
     ],
@@ -148,3 +150,11 @@ def test_later_light_news_from_the_same_place_does_not_hide_an_arrest():
     arrest = report_text("Zora Quill arrested", 1, FACTS, None)
     gown = report_text("Zora Quill stuns in a red gown at Fenwick Pier", 2, "She wore red.")
     assert choose_headline([arrest, gown], "en") == arrest
+
+
+@pytest.mark.parametrize(
+    ("title", "leads"), [("Zora Quill cleared by police", True), ("Police cleared of lying", False)]
+)
+def test_the_arrested_person_need_not_begin_the_headline(title, leads):
+    stories = [report(MEDAL, 0, "en"), report("Police arrest Zora Quill", 1), report(title, 2)]
+    assert choose_headline(stories, "en").title == (title if leads else "Police arrest Zora Quill")
