@@ -80,7 +80,6 @@ class Reading:
     is_prefilled: True if the story came complete from a feed or an import, so nothing is extracted from the HTML.
     is_known_story: True if it is already settled that the page is a story, as when its spider has found the text.
     is_brief: True if the page was taken for a story although it is short and declares no dated article.
-    had_teasers: True if the headline's post has a text of its own, and teasers or a sidebar beside it were removed.
     story: what the earlier stages have extracted.
     notes: the values that were considered for each field, which `aggregator read` shows.
     analysis_checksum: tells a later fetch of the page whether it can reuse the results of the stages. It is set after
@@ -127,7 +126,7 @@ class Reading:
         self.analysis_checksum = ""
         self.drop_reason = ""
         self.is_brief = False
-        self.had_teasers = False
+        self.had_teasers = False  # see `PrunedPage`
         declared_url = self.structured.canonicals[0].value if self.structured.canonicals else None
         canonical_url = choose_canonical_url(page.url, declared_url)
         self.story = Story(
