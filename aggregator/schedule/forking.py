@@ -83,7 +83,7 @@ class ForkServer:
         """Run `aggregator` with these arguments. output: the file for its standard output."""
         snapshot = self._settings.snapshot_for_job() if self._settings else None
         requests = self._ensure_running()
-        connection, server_end = socket.socketpair()
+        connection, server_end = _open_socket_pair()
         with server_end, suppress(OSError):  # the server has just died, which `wait` reports
             socket.send_fds(requests, [b"\n"], [server_end.fileno(), output.fileno()])
         return ForkedCommand(connection, arguments, snapshot)
@@ -101,7 +101,7 @@ class ForkServer:
         if self._process and self._requests and self._process.poll() is None:
             return self._requests
         self.close()
-        self._requests, server_end = socket.socketpair()
+        self._requests, server_end = _open_socket_pair()
         with server_end:
             self._process = subprocess.Popen(
                 self._server_command(), stdin=server_end.fileno(), stdout=subprocess.DEVNULL, start_new_session=True
@@ -113,3 +113,14 @@ class ForkServer:
         if not self._config.embedded_dir:
             command.append("aggregator.index.elastic.index")  # a further module for the server to import
         return command
+
+
+def _open_socket_pair() -> tuple[socket.socket, socket.socket]:
+    """Return two connected sockets that block, even while Celery has set a default timeout in order to reconnect.
+
+    A supervisor would otherwise take an empty read for the scheduler's exit, and stop its command.
+    """
+    our_end, server_end = socket.socketpair()
+    our_end.settimeout(None)
+    server_end.settimeout(None)
+    return our_end, server_end

@@ -1,6 +1,7 @@
 """Scheduled crawls are forked from a server that has loaded the program."""
 
 import signal
+import socket
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
@@ -132,3 +133,12 @@ def test_a_crawl_that_crashes_reports_its_signal_and_leaves_no_workers(project, 
 
     assert future.result().status == -signal.SIGUSR1
     wait_until(lambda: all(map(has_exited, workers)), LIMIT_S)
+
+
+def test_a_job_may_start_while_celery_has_set_a_default_timeout(project, server):
+    socket.setdefaulttimeout(5)
+    try:
+        result = JobRunner(LIMIT_S, fork_server=server).run("crawl first")
+    finally:
+        socket.setdefaulttimeout(None)
+    assert result.summary.startswith("1 new")
