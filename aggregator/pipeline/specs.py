@@ -45,12 +45,17 @@ def is_own_plain_spider(spider_class: type) -> bool:
 
 def load_specs(modules: Sequence[str]) -> dict[str, Spec]:
     """Return the spec of each spider, by name. Raises BadSetting if a module cannot be imported."""
-    return {name: _describe(name, spider, modules) for name, spider in load_spiders(modules).items()}
+    return describe_spiders(load_spiders(modules), modules)
 
 
 def load_working_specs(modules: Sequence[str]) -> dict[str, Spec]:
     """Return the spec of each spider whose file is not broken, by name. The others are logged."""
-    return {name: _describe(name, spider, modules) for name, spider in load_working_spiders(modules).items()}
+    return describe_spiders(load_working_spiders(modules), modules)
+
+
+def describe_spiders(spiders: Mapping[str, type], modules: Sequence[str]) -> dict[str, Spec]:
+    """Return the spec of each of these spiders, by name. modules: the entries of SPIDER_MODULES that they are from."""
+    return {name: _describe(name, spider, modules) for name, spider in spiders.items()}
 
 
 def disabled_by_default(specs: Mapping[str, Spec]) -> frozenset[str]:

@@ -61,13 +61,18 @@ def scan_spiders(modules: Sequence[str]) -> SpiderScan:
 
 def load_working_spiders(modules: Sequence[str]) -> dict[str, type]:
     """Return the spider classes that can be used, by name. Each of the others is logged when it is first found."""
+    return scan_and_log_faults(modules).spiders
+
+
+def scan_and_log_faults(modules: Sequence[str]) -> SpiderScan:
+    """Like `scan_spiders`, but log each fault when it is first found."""
     scan = scan_spiders(modules)
     faults = set(scan.faults.values())
     for fault in sorted(faults - _logged_faults):
         log.error("%s. Sites that do not depend on it are still crawled", fault)
     _logged_faults.clear()
     _logged_faults.update(faults)
-    return scan.spiders
+    return scan
 
 
 def _scan_entry(entry: str, scan: SpiderScan) -> None:
