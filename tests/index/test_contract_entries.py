@@ -156,3 +156,10 @@ def test_update_entry_raises_after_repeated_conflicts(index: Index) -> None:
 
     with pytest.raises(IndexUnavailable, match="the counter 'all' because other processes keep changing it"):
         update_entry(index, "counter", "all", edit)
+
+
+def test_several_entries_are_read_from_a_long_list_of_keys(index: Index) -> None:
+    keys = [f"key {number}" for number in range(1200)]
+    stored = {key: index.put_entry("watch", key, {"name": key}, None) for key in (keys[0], keys[500], keys[-1])}
+    index.put_entry("lease", keys[1], {}, None)
+    assert index.get_entries("watch", keys) == stored

@@ -9,6 +9,7 @@ from aggregator.index.embedded.database import Database
 from aggregator.store.entries import StoreEntry, is_valid_key, serialize_value
 
 _SELECT_KIND = "SELECT key, value, version FROM register WHERE kind = ?"
+_KEYS_PER_QUERY = 500  # not as one JSON array, because SQLite would cut a key at a null character
 
 
 class SqliteKeyValueStore:
@@ -36,8 +37,15 @@ class SqliteKeyValueStore:
 
     def get_entries(self, kind: str, keys: Sequence[str]) -> dict[str, StoreEntry]:
         """The entries that exist, by key."""
+        valid_keys = list(filter(is_valid_key, keys))
+        rows = {}
         with self._database.connection() as db:
-            return {key: entry for key in filter(is_valid_key, keys) if (entry := select_entry(db, kind, key))}
+            for start in range(0, len(valid_keys), _KEYS_PER_QUERY):
+                batch = valid_keys[start : start + _KEYS_PER_QUERY]
+                placeholders = ", ".join("?" * len(batch))
+                select = f"{_SELECT_KIND} AND key IN ({placeholders})"
+                rows.update({row[0]: row for row in db.execute(select, (kind, *batch))})
+        return {key: _parse_entry(rows[key]) for key in valid_keys if key in rows}
 
     def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> StoreEntry | None:
         """See `KeyValueStore.put_entry`."""
