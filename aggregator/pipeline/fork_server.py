@@ -56,10 +56,15 @@ PRELOADED = (  # what a job would spend most time importing; none of them instal
     "aggregator.schedule.work.digests",
     "aggregator.search.analytics.hot_clusters",
     "aggregator.spiders.base",
+    "aggregator.spiders.support.paged_stories",
     "aggregator.stage",
     "aggregator.watch.checks",
+    "scrapy.core.downloader",
     "scrapy.crawler",
+    "scrapy.downloadermiddlewares.httpcompression",
+    "scrapy.downloadermiddlewares.redirect",
     "scrapy.extensions.feedexport",
+    "scrapy.squeues",
 )
 
 

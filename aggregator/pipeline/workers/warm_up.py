@@ -8,7 +8,9 @@ from aggregator.attribution import Attributor, load
 from aggregator.claims.stage import label_claim
 from aggregator.clusters.profile import profile
 from aggregator.happenings.classifier import load_classifier
+from aggregator.happenings.detect import detect_in_language
 from aggregator.happenings.labels import label_happenings
+from aggregator.happenings.patterns import list_languages
 from aggregator.model import Mention, Page, Story, to_json
 from aggregator.query.analysis import stems
 from aggregator.query.states import derived_keywords
@@ -56,6 +58,8 @@ def warm_up_rare_cases(story: Story) -> None:
     load_classifier()
     for text in SAMPLE_DATES:
         parse_date(text, story.fetched)
+    for language in list_languages():
+        detect_in_language(story.title, language)
     mention = Mention("ida-umberquill", "title", 0, 14, "Ida Umberquill", "full name", 1.0)
     title = f"{mention.text} is engaged after her sister's wedding"
     engagement = replace(story, title=title, mentions=(mention,), happenings=("engaged", "married"))
