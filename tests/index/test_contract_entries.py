@@ -163,3 +163,9 @@ def test_several_entries_are_read_from_a_long_list_of_keys(index: Index) -> None
     stored = {key: index.put_entry("watch", key, {"name": key}, None) for key in (keys[0], keys[500], keys[-1])}
     index.put_entry("lease", keys[1], {}, None)
     assert index.get_entries("watch", keys) == stored
+
+
+def test_a_key_with_a_null_character_is_not_taken_for_its_beginning(index: Index) -> None:
+    index.put_entry("watch", "Ida", {"name": "short"}, None)
+    stored = index.put_entry("watch", "Ida\0Umberquill", {"name": "long"}, None)
+    assert index.get_entries("watch", ["Ida\0Umberquill"]) == {"Ida\0Umberquill": stored}
