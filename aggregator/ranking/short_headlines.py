@@ -116,7 +116,7 @@ def _find_clearing(news: Member, later: Sequence[Member]) -> Member | None:
 
 def _reports_clearing(story: Member, news: Member) -> bool:
     """Return whether a headline says as a fact that the arrested person is cleared. A verdict is never cleared so."""
-    title = story.title.lower().replace("’", "'")
+    title = _normalise(story.title)
     if "arrest" not in news.title.lower() or title.endswith("?"):
         return False
     beginnings = (title[: cue.start()].rstrip() for cue in find_wording(title, "clearing"))
@@ -126,11 +126,22 @@ def _reports_clearing(story: Member, news: Member) -> bool:
 def _ends_with_subject(beginning: str, news: Member) -> bool:
     """Return whether a headline begins as "Quill is" does, and not as "Quill is not" or "Husband of Quill" do."""
     words = [word for word in beginning.split() if word not in _HELPING_WORDS]
-    may_be_about_another = "'s " in beginning or not FUNCTION_WORDS.isdisjoint(words[1:-1])
-    if not words or may_be_about_another or has_wording(beginning, "unreal"):
+    subject = _find_name_words(news)
+    if not words or words[-1] not in subject or has_wording(beginning, "unreal"):
         return False
+    is_about_relative = any(f"{word}'s" in words for word in subject)
+    return not is_about_relative and FUNCTION_WORDS.isdisjoint(words[1:-1])
+
+
+def _find_name_words(news: Member) -> set[str]:
+    """Return the words of a headline that are part of a name. Somebody whom only the text names was not arrested."""
     names = [person.name for person in news.people] + [unlisted.name for unlisted in news.names]
-    return words[-1] in " ".join(names).lower().replace("’", "'").split()
+    name_words = _normalise(" ".join(names)).split()
+    return set(name_words).intersection(_normalise(news.title).split())
+
+
+def _normalise(text: str) -> str:
+    return text.lower().replace("’", "'")
 
 
 def _states_major_news(story: Member) -> bool:

@@ -121,6 +121,10 @@ def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
         (["Bodyguard for Zora Quill cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by doctors"], "Zora Quill arrested"),
         (["Zora Quill cleared of cancer"], "Zora Quill arrested"),
+        (["Zora Quill cleared by league to play"], "Zora Quill arrested"),
+        (["Zora Quill cleared in concussion protocol"], "Zora Quill arrested"),
+        (["Zora Quill cleared of assaulting doctor"], "Zora Quill cleared of assaulting doctor"),
+        (["TV's Zora Quill cleared by police"], "TV's Zora Quill cleared by police"),
         (["Zora Quill cleared by detectives"], "Zora Quill cleared by detectives"),
         (["Son of Zora Quill cleared by police"], "Zora Quill arrested"),
         (["Driver cleared by police in Zora Quill crash"], "Zora Quill arrested"),
@@ -158,3 +162,11 @@ def test_later_light_news_from_the_same_place_does_not_hide_an_arrest():
 def test_the_arrested_person_need_not_begin_the_headline(title, leads):
     stories = [report(MEDAL, 0, "en"), report("Police arrest Zora Quill", 1), report(title, 2)]
     assert choose_headline(stories, "en").title == (title if leads else "Police arrest Zora Quill")
+
+
+def test_the_clearing_of_a_companion_does_not_hide_the_arrest():
+    clearing = report("Milo Vance cleared by police", 2, "en")
+    arrest = report("Zora Quill arrested", 1, "en")
+    arrest = replace(arrest, people=(*arrest.people, *clearing.people))
+    assert len(arrest.people) == 2
+    assert choose_headline([arrest, clearing], "en") == arrest
