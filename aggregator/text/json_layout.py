@@ -7,7 +7,10 @@ from typing import Any
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
-SIDE_LIST_NAME = re.compile(r"(?:revision|version|history|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$", re.I)
+SIDE_LIST_NAME = re.compile(  # "history" alone may be a section, or the stories that somebody has read
+    r"(?:revision|version|(?:post|edit|revision|version).?history|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$",
+    re.I,
+)
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
 

@@ -123,3 +123,8 @@ def test_a_revision_or_a_comment_does_not_replace_its_post(name, record, count):
 @pytest.mark.parametrize("body", ["It sank", "It sank at noon", "It sank at […]", "It\nsank [more]", "Gone."])
 def test_the_start_of_a_story_is_its_teaser_under_any_headline(body):
     assert find({"items": STORIES, "latest": [BOAT | {"title": "Sunk", "body": body}] * 3})[0] == STORIES
+
+
+@pytest.mark.parametrize("name", ["history", "royal_history"])
+def test_a_section_on_history_is_no_list_of_revisions(name):
+    assert find({"top": [BOAT | {"body": "It sank."}], name: STORIES})[0] == STORIES
