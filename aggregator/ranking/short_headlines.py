@@ -124,20 +124,20 @@ def _reports_clearing(story: Member, news: Member) -> bool:
 
 
 def _ends_with_subject(beginning: str, news: Member) -> bool:
-    """Return whether a headline begins as "Quill is" does, and not as "Quill is not" or "Husband of Quill" do."""
+    """Return whether a headline begins as "Quill is" or "TV's Zora Quill" do, but not as "Son of Quill" does."""
     words = [word for word in beginning.split() if word not in _HELPING_WORDS]
-    subject = _find_name_words(news)
-    if not words or words[-1] not in subject or has_wording(beginning, "unreal"):
+    if not words or not FUNCTION_WORDS.isdisjoint(words[1:-1]) or has_wording(beginning, "unreal"):
         return False
-    is_about_relative = any(f"{word}'s" in words for word in subject)
-    return not is_about_relative and FUNCTION_WORDS.isdisjoint(words[1:-1])
+    return _find_subject(news).issuperset(words[-2:])  # two words, because Tom Quill is somebody else
 
 
-def _find_name_words(news: Member) -> set[str]:
-    """Return the words of a headline that are part of a name. Somebody whom only the text names was not arrested."""
+def _find_subject(news: Member) -> set[str]:
+    """Return the words of the name that a headline has most of. Somebody whom only the text names was not arrested."""
+    title_words = {word.strip(",:") for word in _normalise(news.title).split()}
     names = [person.name for person in news.people] + [unlisted.name for unlisted in news.names]
-    name_words = _normalise(" ".join(names)).split()
-    return set(name_words).intersection(_normalise(news.title).split())
+    candidates = [set(_normalise(name).split()) for name in names]
+    in_title = [words for words in candidates if words & title_words]
+    return max(in_title, key=lambda words: len(words & title_words), default=set())
 
 
 def _normalise(text: str) -> str:

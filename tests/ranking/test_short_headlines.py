@@ -121,6 +121,10 @@ def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
         (["Bodyguard for Zora Quill cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by doctors"], "Zora Quill arrested"),
         (["Zora Quill cleared of cancer"], "Zora Quill arrested"),
+        (["Zora Quill cleared after concussion"], "Zora Quill arrested"),
+        (["Zora Quill cleared by court to tour"], "Zora Quill arrested"),
+        (["Singer's son Tom Quill cleared by police"], "Zora Quill arrested"),
+        (["Tom Quill cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by league to play"], "Zora Quill arrested"),
         (["Zora Quill cleared in concussion protocol"], "Zora Quill arrested"),
         (["Zora Quill cleared of assaulting doctor"], "Zora Quill cleared of assaulting doctor"),
@@ -170,3 +174,8 @@ def test_the_clearing_of_a_companion_does_not_hide_the_arrest():
     arrest = replace(arrest, people=(*arrest.people, *clearing.people))
     assert len(arrest.people) == 2
     assert choose_headline([arrest, clearing], "en") == arrest
+
+
+def test_an_age_after_the_name_does_not_hide_the_clearing():
+    clearing = report("Zora Quill cleared by police", 2, "en")
+    assert choose_headline([report("Zora Quill, 34, arrested", 1, "en"), clearing], "en") == clearing
