@@ -8,7 +8,8 @@ from typing import Any
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
 SIDE_LIST_NAME = re.compile(  # "history" alone may be a section, or the stories that somebody has read
-    r"(?:revision|version|(?:post|edit|revision|version).?history|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$",
+    r"(?:revision|version|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$|"
+    r"(?:post|article|story|edit|change|revision|version).?history$",
     re.I,
 )
 

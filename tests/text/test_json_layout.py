@@ -111,6 +111,7 @@ def test_a_longer_list_without_texts_does_not_keep_the_stories_out():
     [
         ("revisions", BOAT | {"body": "It sank at noon, because its captain was drunk, a witness said."}, 1),
         ("post_comments", BOAT | {"body": "I saw it sink, and I have never seen the like."}, 5),
+        ("article_history", BOAT | {"body": "It sank at noon, because its captain was drunk."}, 1),
         ("postHistory", BOAT | {"title": "Drunk", "body": "It sank at noon, because its captain was drunk."}, 1),
     ],
 )
