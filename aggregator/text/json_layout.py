@@ -7,9 +7,9 @@ from typing import Any
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for lists
 MAX_NAMED_PARTS = 20  # in a note
-SIDE_LIST_NAME = re.compile(  # "history" alone may be a section, or the stories that somebody has read
-    r"(?:revision|version|autosave|draft|comment|repl(?:y|ie))s?(?:.?list)?$|"
-    r"(?:post|article|story|edit|change|revision|version).?history$",
+SIDE_LIST_NAME = re.compile(  # but not "history", "comment" or "diversions", which may be sections
+    r"(?:revision|(?<![a-z])version|autosave|draft|comment|repl(?:y|ie))(?:s|s?.?list)$|"
+    r"(?:post|edit|revision|version).?history$",
     re.I,
 )
 

@@ -111,7 +111,6 @@ def test_a_longer_list_without_texts_does_not_keep_the_stories_out():
     [
         ("revisions", BOAT | {"body": "It sank at noon, because its captain was drunk, a witness said."}, 1),
         ("post_comments", BOAT | {"body": "I saw it sink, and I have never seen the like."}, 5),
-        ("article_history", BOAT | {"body": "It sank at noon, because its captain was drunk."}, 1),
         ("postHistory", BOAT | {"title": "Drunk", "body": "It sank at noon, because its captain was drunk."}, 1),
     ],
 )
@@ -126,6 +125,6 @@ def test_the_start_of_a_story_is_its_teaser_under_any_headline(body):
     assert find({"items": STORIES, "latest": [BOAT | {"title": "Sunk", "body": body}] * 3})[0] == STORIES
 
 
-@pytest.mark.parametrize("name", ["history", "royal_history"])
-def test_a_section_on_history_is_no_list_of_revisions(name):
+@pytest.mark.parametrize("name", ["history", "royal_history", "comment", "diversions"])
+def test_a_section_with_a_similar_name_is_no_list_of_revisions(name):
     assert find({"top": [BOAT | {"body": "It sank."}], name: STORIES})[0] == STORIES
