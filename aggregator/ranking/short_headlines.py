@@ -92,7 +92,8 @@ def _is_new_turn(story: Member, news: Member) -> bool:
     if has_wording(story.title, "clearing"):
         return False
     is_short_report = _is_short(story) and _speaks_of(story, news)
-    return is_short_report or story.is_major_news or has_wording(story.title, "charge")
+    is_second_arrest = "rearrest" in story.title.lower()
+    return is_short_report or is_second_arrest or story.is_major_news or has_wording(story.title, "charge")
 
 
 def _follows_up(later: Member, news: Member) -> bool:
@@ -131,13 +132,13 @@ def _ends_with_subject(beginning: str, news: Member) -> bool:
     return _find_subject(news).issuperset(words[-2:])  # two words, because Tom Quill is somebody else
 
 
-def _find_subject(news: Member) -> set[str]:
-    """Return the words of the name that a headline has most of. Somebody whom only the text names was not arrested."""
+def _find_subject(news: Member) -> frozenset[str]:
+    """Return the words of the only full name in a headline. With two, it is not clear who was arrested."""
     title_words = {word.strip(",:") for word in _normalise(news.title).split()}
     names = [person.name for person in news.people] + [unlisted.name for unlisted in news.names]
-    candidates = [set(_normalise(name).split()) for name in names]
-    in_title = [words for words in candidates if words & title_words]
-    return max(in_title, key=lambda words: len(words & title_words), default=set())
+    candidates = {frozenset(_normalise(name).split()) for name in names}
+    in_title = [words for words in candidates if words <= title_words]
+    return in_title[0] if len(in_title) == 1 else frozenset()
 
 
 def _normalise(text: str) -> str:

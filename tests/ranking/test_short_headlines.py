@@ -122,7 +122,7 @@ def test_later_light_news_that_recalls_the_arrest_does_not_hide_it():
         (["Zora Quill cleared by doctors"], "Zora Quill arrested"),
         (["Zora Quill cleared of cancer"], "Zora Quill arrested"),
         (["Zora Quill cleared after concussion"], "Zora Quill arrested"),
-        (["Zora Quill cleared by court to tour"], "Zora Quill arrested"),
+        (["Zora Quill cleared of concussion"], "Zora Quill arrested"),
         (["Singer's son Tom Quill cleared by police"], "Zora Quill arrested"),
         (["Tom Quill cleared by police"], "Zora Quill arrested"),
         (["Zora Quill cleared by league to play"], "Zora Quill arrested"),
@@ -144,6 +144,8 @@ def test_a_clearing_replaces_a_short_arrest_that_leads_by_the_usual_rules(later,
     [
         ["Zora Quill found guilty", "Zora Quill cleared of one lesser count"],
         ["Zora Quill arrested", "Zora Quill cleared by police", "Zora Quill arrested again"],
+        ["Zora Quill arrested", "Zora Quill cleared by police", "Zora Quill rearrested"],
+        ["Milo Vance arrested over Zora Quill", "Zora Quill cleared by police"],
         ["Zora Quill arrested", "Zora Quill cleared of assault", "Zora Quill arrested for second time"],
         ["Zora Quill arrested", "Zora Quill cleared of assault", "Zora Quill found guilty"],
         ["Zora Quill arrested", "Zora Quill cleared of assault", "Zora Quill back in custody"],
@@ -161,7 +163,12 @@ def test_later_light_news_from_the_same_place_does_not_hide_an_arrest():
 
 
 @pytest.mark.parametrize(
-    ("title", "leads"), [("Zora Quill cleared by police", True), ("Police cleared of lying", False)]
+    ("title", "leads"),
+    [
+        ("Zora Quill cleared by police", True),
+        ("Police cleared of lying", False),
+        ("Zora Quill cleared by court to tour", False),
+    ],
 )
 def test_the_arrested_person_need_not_begin_the_headline(title, leads):
     stories = [report(MEDAL, 0, "en"), report("Police arrest Zora Quill", 1), report(title, 2)]
