@@ -17,7 +17,7 @@ from aggregator.ranking.member import Member
 from aggregator.ranking.reversals import negates
 from aggregator.ranking.undoing import refutes_grave_news, undoes
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.ranking.wording import Wording, find_wording, has_wording, stems
+from aggregator.ranking.wording import Wording, find_wording, has_wording, normalise, stems
 
 _HEARSAY = re.compile(r"\b(?:reportedly|allegedly)\b", re.IGNORECASE)
 _HELPING_WORDS = frozenset({"is", "was", "has", "been", "now", "will", "to", "face", "faces"})  # after the name
@@ -117,7 +117,7 @@ def _find_clearing(news: Member, later: Sequence[Member]) -> Member | None:
 
 def _reports_clearing(story: Member, news: Member) -> bool:
     """Return whether a headline says as a fact that the arrested person is cleared. A verdict is never cleared so."""
-    title = _normalise(story.title)
+    title = normalise(story.title)
     if "arrest" not in news.title.lower() or title.endswith("?"):
         return False
     beginnings = (title[: cue.start()].rstrip() for cue in find_wording(title, "clearing"))
@@ -134,15 +134,11 @@ def _ends_with_subject(beginning: str, news: Member) -> bool:
 
 def _find_subject(news: Member) -> frozenset[str]:
     """Return the words of the only full name in a headline. With two, it is not clear who was arrested."""
-    title_words = {word.strip(",:") for word in _normalise(news.title).split()}
+    title_words = {word.strip(",:") for word in normalise(news.title).split()}
     names = [person.name for person in news.people] + [unlisted.name for unlisted in news.names]
-    candidates = {frozenset(_normalise(name).split()) for name in names}
+    candidates = {frozenset(normalise(name).split()) for name in names}
     in_title = [words for words in candidates if words <= title_words]
     return in_title[0] if len(in_title) == 1 else frozenset()
-
-
-def _normalise(text: str) -> str:
-    return text.lower().replace("’", "'")
 
 
 def _states_major_news(story: Member) -> bool:
