@@ -29,9 +29,12 @@ from aggregator.demo.rendering import OutletRenderer
 from aggregator.environment import PREFIX
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.model import Page
+from aggregator.people.gazetteer.changes.imported import imports_directory
+from aggregator.people.gazetteer.changes.record import journal_path
 from aggregator.text.printable import sanitize
 
 ROOT = Path(__file__).parent.parent
+PEOPLE_FILE = Path("settings", "people.toml")  # in a project
 PAGE_SUFFIXES = (".html", ".htm", ".mhtml", ".html.gz")
 DIGEST_DAYS = 7  # those with the most stories
 SEARCHED_PEOPLE = 10  # those with the most stories
@@ -75,7 +78,7 @@ class Version:
         project.mkdir(parents=True)
         self.run("init", ".", "--empty")
         if people_file:
-            shutil.copyfile(people_file, project / "settings" / "people.toml")
+            copy_people(people_file, project / PEOPLE_FILE)
 
     def run(self, *arguments: str) -> str:
         """Run a command, and return its output. Raises BadInput if it fails."""
@@ -122,6 +125,7 @@ PAGE_FIELDS: Mapping[str, Callable[[Record], list[str]]] = {
     "date": lambda page: _name_values(page, "published", "published_precision", "updated"),
     "authors": lambda page: list(page.get("authors") or ()),
     "body": lambda page: _split_lines(page.get("body")),
+    "promotion": lambda page: _name_values(page, "promotion"),
 }
 STORY_FIELDS: Mapping[str, Callable[[Record], list[str]]] = {
     "imported text": lambda story: _split_lines(story["title"]) + _split_lines(story["body"]),
@@ -147,6 +151,25 @@ def extract_revision(revision: str, folder: Path) -> None:
         raise BadInput(f"the revision {revision!r} cannot be read ({reason}); name a commit, such as HEAD")
     folder.mkdir()
     subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+
+
+def find_people_file(path: Path) -> Path:
+    """Return the people file of a project, or the file itself. Raises BadInput if there is no such list of people."""
+    people_file = path / PEOPLE_FILE if path.is_dir() else path
+    has_people = people_file.exists() or journal_path(people_file).exists()
+    if people_file.suffix != ".toml" or not has_people:
+        raise BadInput(f"{str(path)!r} has no list of people; name a project, or a file such as its {PEOPLE_FILE}")
+    return people_file
+
+
+def copy_people(source: Path, target: Path) -> None:
+    """Copy a people file with its journal and the people that the journal imports. Each of them may be missing."""
+    if source.exists():
+        shutil.copyfile(source, target)
+    if journal_path(source).exists():
+        shutil.copyfile(journal_path(source), journal_path(target))
+    if imports_directory(source).exists():
+        shutil.copytree(imports_directory(source), imports_directory(target))
 
 
 def render_demo_pages() -> Iterator[Page]:
@@ -271,14 +294,21 @@ def _compare_searches(versions: VersionPair, stories: Iterable[Record], names: M
     return Comparison("searches", old, new)
 
 
-def compare_versions(revision: str, source: Path | None, folder: Path) -> Iterator[Comparison]:
-    """Compare the working tree with a revision. source: None for the demo. folder: an empty one, to work in."""
+def compare_versions(
+    revision: str, source: Path | None, folder: Path, people_file: Path | None = None
+) -> Iterator[Comparison]:
+    """Compare the working tree with a revision.
+
+    source: None for the demo. folder: an empty one, to work in. people_file: the own people of both projects.
+    """
+    if not source and not people_file:
+        people_file = Path(demo.__file__).with_name("people.toml")
     extract_revision(revision, folder / "code")
     versions = VersionPair(
         Version(revision, folder / "code", folder / "old"), Version("the working tree", ROOT, folder / "new")
     )
     for version in (versions.old, versions.new):
-        version.create_project(None if source else Path(demo.__file__).with_name("people.toml"))
+        version.create_project(people_file)
     if source and not source.is_dir():
         yield from compare_stories(versions, source)
         return
@@ -339,13 +369,15 @@ def main(arguments: Sequence[str] | None = None) -> None:
         help="a folder of saved pages, a project, its ARCHIVE_DIR, or an export of stories; default: the demo",
     )
     parser.add_argument("--examples", type=int, default=5, help="how many differences of each kind are shown")
+    parser.add_argument("--people", type=Path, help="a project or a people.toml, whose people both versions also know")
     options = parser.parse_args(arguments)
     if options.input and not options.input.exists():
         parser.error(f"{str(options.input)!r} does not exist")
     source = options.input.resolve() if options.input else None
     try:
+        people_file = find_people_file(options.people.resolve()) if options.people else None
         with TemporaryDirectory() as folder:
-            for comparison in compare_versions(options.revision, source, Path(folder)):
+            for comparison in compare_versions(options.revision, source, Path(folder), people_file):
                 print_comparison(comparison, options.examples)
     except AggregatorError as error:
         sys.exit(str(error))

@@ -10,6 +10,9 @@ import pytest
 from aggregator.archive.runs import ArchiveWriter
 from aggregator.config.project import PARTS
 from aggregator.model import Page
+from aggregator.people.gazetteer.changes.imported import imports_directory
+from aggregator.people.gazetteer.changes.operations import Add
+from aggregator.people.gazetteer.journal import Journal
 from benchmarks import changes
 from tests.support.clock import NOON
 
@@ -62,6 +65,41 @@ def test_equal_code_gives_no_difference_and_a_changed_rule_is_reported(checkout,
     assert list_counts(output)["people"] == "0 of 2 differ"
     assert "    - copy of Zendaya acts in a film" in output
     assert not (tmp_path / "own-index").exists()
+
+
+@pytest.mark.slow
+def test_both_versions_know_the_people_of_a_project(checkout, tmp_path, small_gazetteer_dir, capsys):
+    people_file = tmp_path / "gossip" / changes.PEOPLE_FILE
+    people_file.parent.mkdir(parents=True)
+    people_file.write_text('[[person]]\nname = "Odalys Merrowick"\n')
+    Journal(people_file, small_gazetteer_dir).write(Add("Caspar Wendle"))
+    story = {"url": "https://quay.example/a", "title": "Odalys Merrowick meets Caspar Wendle", "body": BODY}
+    export = changes.write_records(tmp_path / "stories.jsonl", [story])
+    rule = checkout / "aggregator" / "people" / "tagger.py"
+    rule.write_text(rule.read_text().replace("person.name, role, salience", "person.name.upper(), role, salience"))
+
+    changes.main(["HEAD", str(export), "--people", str(tmp_path / "gossip")])
+    output = capsys.readouterr().out
+    assert "    - Odalys Merrowick (about)" in output
+    assert "    - Caspar Wendle (about)" in output
+
+
+def test_imported_people_are_copied_with_the_journal(tmp_path):
+    source, target = tmp_path / "ours.toml", tmp_path / "people.toml"
+    imports_directory(source).mkdir()
+    (imports_directory(source) / "singers.jsonl").write_text("{}\n")
+    changes.copy_people(source, target)
+    assert (imports_directory(target) / "singers.jsonl").read_text() == "{}\n"
+
+
+def test_a_folder_without_a_list_of_people_is_named(tmp_path):
+    with pytest.raises(SystemExit, match="has no list of people; name a project"):
+        changes.main(["HEAD", "--people", str(tmp_path)])
+
+
+def test_a_page_that_becomes_a_promotion_is_reported():
+    comparisons = changes.compare_fields(changes.PAGE_FIELDS, {"a": {}}, {"a": {"promotion": "shopping"}})
+    assert [comparison.kind for comparison in comparisons if comparison.list_changed()] == ["promotion"]
 
 
 def test_the_last_page_of_each_url_is_taken_from_an_archive_which_stays_unchanged(tmp_path):
