@@ -6,14 +6,16 @@ from typing import Annotated
 
 import typer
 
+from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.gazetteer.edit import Reason, update_stories
+from aggregator.cli.gazetteer.roster import get_member_name, print_roster_plan
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
 from aggregator.people.gazetteer.imports.foreign import QUERY
 from aggregator.people.gazetteer.imports.importing import ImportReport, SkipReason
-from aggregator.people.gazetteer.imports.intake import import_people
+from aggregator.people.gazetteer.imports.intake import import_people, import_roster
 from aggregator.people.gazetteer.imports.stage_names import AliasNeed
 from aggregator.text.printable import sanitize
 
@@ -43,6 +45,10 @@ def import_command(
         ),
     ] = False,
     reason: Reason = "",
+    roster: Annotated[
+        str | None,
+        typer.Option("--roster", metavar="NAME", help="Also make the file's rows the only members of this roster."),
+    ] = None,
 ) -> None:
     """Import missing people, aliases, birth years and Wikidata ids from a file.
 
@@ -56,6 +62,8 @@ def import_command(
 
         aggregator people import "our celebrities.xlsx" --dry-run
 
+        aggregator people import artists.csv --roster Clients
+
         aggregator people import singers.json
 
         aggregator people import person_2025_update.csv --least 40
@@ -65,6 +73,9 @@ def import_command(
         return
     if path is None:
         raise BadInput("no file to import; pass FILE, or use --query to print the Wikidata query")
+    if roster is not None:
+        _import_roster(path, roster, min_wikipedias, reason, is_dry_run=dry_run)
+        return
     preview = _print_person if dry_run else None
     report, change = import_people(
         Config.load().people_file, path, min_sitelinks=min_wikipedias, reason=reason, preview=preview
@@ -73,6 +84,29 @@ def import_command(
     if change is not None:
         print_lines([f"{change.number} {sanitize(change.operation.describe())}"])
         update_stories()
+
+
+def _import_roster(path: Path, name: str, min_wikipedias: int, reason: str, *, is_dry_run: bool) -> None:
+    """Import the people and the roster. Raises BadInput after that if a row stands for nobody."""
+    config = Config.load()
+    preview = _print_person if is_dry_run else None
+    report, roster, change = import_roster(
+        config.people_file, path, name, min_sitelinks=min_wikipedias, reason=reason, preview=preview
+    )
+    _print_report(report)
+    if change is not None:
+        print_lines([f"{change.number} {sanitize(change.operation.describe())}"])
+    lookup = PersonLookup(config, write_cache=False)
+    print_roster_plan(
+        roster.plan, lambda id: roster.names.get(id) or get_member_name(lookup.gazetteer, id), is_dry_run=is_dry_run
+    )
+    if change is not None and (report.added or report.enriched):
+        update_stories()
+    if roster.unplaced:
+        raise BadInput(
+            f"nobody leaves the roster {roster.plan.name!r}, because these rows could not be placed in it: "
+            f"{sanitize('; '.join(roster.unplaced))}. Correct them, and import the file again"
+        )
 
 
 def _print_person(person: ImportedPerson) -> None:

@@ -6,9 +6,10 @@ from datetime import date
 
 from aggregator.model import Person
 from aggregator.people.english import TOPICS
-from aggregator.people.gazetteer.entry import IN_STORY, IN_TITLE, Alias, Entry, Group, Relationship
+from aggregator.people.gazetteer.entry import IN_STORY, IN_TITLE, MAX_ROSTER_MEMBERS, Alias, Entry, Group, Relationship
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.notation import slug
+from aggregator.people.gazetteer.rosters import list_members
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import LANGUAGES
 
@@ -33,6 +34,11 @@ def find_problems(gazetteer: Gazetteer, today: date) -> tuple[str, ...]:
     for group in gazetteer.groups:
         problems.extend(f"{group.source}: {group.name}: {problem}" for problem in _check_group(group))
     problems.extend(_find_shadowed_names(gazetteer))
+    problems.extend(
+        f"the roster {roster.name!r} has more than {MAX_ROSTER_MEMBERS} members. Remove some"
+        for roster in gazetteer.rosters.values()
+        if len(list_members(gazetteer, roster.name)) > MAX_ROSTER_MEMBERS
+    )
     return tuple(problems)
 
 

@@ -139,6 +139,17 @@ class Couple:
     source: str = ""
 
 
+MAX_ROSTER_MEMBERS = 200
+
+
+@dataclass(frozen=True, slots=True)
+class Roster:
+    """A project's own list of people. members: the ids of people and groups, as they were when they joined."""
+
+    name: str
+    members: tuple[str, ...] = ()
+
+
 GROUP_KINDS = ("band", "duo", "cast", "family", "team")
 
 

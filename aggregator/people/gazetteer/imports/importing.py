@@ -113,6 +113,12 @@ def _import_row(
     return _enrich_person(row, matches[0], lookup, report)
 
 
+def find_listed_id(row: PersonRow, lookup: PeopleLookup) -> str | None:
+    """Return the id of the person whom a row stands for, or None if that is nobody, several, or a retired person."""
+    matches = _find_matches(row, lookup)
+    return matches[0].slug if len(matches) == 1 and not matches[0].is_retired else None
+
+
 def _find_matches(row: PersonRow, lookup: PeopleLookup) -> list[KnownPerson]:
     """The person with the row's Wikidata item, or else those with its name and a compatible birth or occupation."""
     if row.qid and (person := lookup.by_qid(row.qid)):

@@ -1,6 +1,7 @@
 """Runs an import: reads the file, saves the new data next to the journal, and adds a journal entry."""
 
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
@@ -8,13 +9,16 @@ from aggregator.errors import BadInput
 from aggregator.model import to_dict
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes import record
+from aggregator.people.gazetteer.changes.draft import GazetteerDraft
 from aggregator.people.gazetteer.changes.imported import ImportedPerson, imports_directory
 from aggregator.people.gazetteer.changes.operations import Import
-from aggregator.people.gazetteer.changes.record import JournalEntry
+from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
 from aggregator.people.gazetteer.imports.foreign import read_rows
 from aggregator.people.gazetteer.imports.importing import ImportReport, plan_import
 from aggregator.people.gazetteer.imports.lookup import PeopleLookup
+from aggregator.people.gazetteer.imports.roster_rows import RosterImport, RosterRows
 from aggregator.people.gazetteer.notation import slug
+from aggregator.people.gazetteer.rosters import normalize_roster_name
 from aggregator.text import jsonlines
 from aggregator.text.files import replace_file
 
@@ -39,8 +43,7 @@ def import_people(
     report = ImportReport()
     with record.open_for_change(people_file) as journal_path:
         journal = record.read(journal_path)
-        draft = loading.load_draft(people_file)
-        loading.apply_journal(draft, journal.active_entries)
+        draft = _load_draft(people_file, journal)
         with PeopleLookup(draft) as lookup:
             del draft  # frees the memory; the lookup has a copy on disk
             people = plan_import(read_rows(path, report.notes.append), lookup, report, min_sitelinks)
@@ -48,13 +51,63 @@ def import_people(
                 for person in people:
                     preview(person)
                 return report, None
-            file_name = f"{slug(path.stem)[:60] or 'import'}-{journal.next_number:04}.jsonl"
-            _write_people(imports_directory(people_file) / file_name, people)
-        if not (report.added or report.enriched):
+            operation = _save_people(people_file, path, journal, people, report)
+        if operation is None:
             return report, None
-        entry = journal.create_entry(Import(file_name, path.name, report.added, report.enriched), reason, at)
+        entry = journal.create_entry(operation, reason, at)
         record.append_entry(journal_path, entry)
     return report, entry
+
+
+def import_roster(
+    people_file: Path,
+    path: Path,
+    name: str,
+    *,
+    min_sitelinks: int = DEFAULT_MIN_SITELINKS,
+    reason: str = "",
+    preview: Callable[[ImportedPerson], None] | None = None,
+) -> tuple[ImportReport, RosterImport, JournalEntry | None]:
+    """Do what `import_people` does, and make the file's rows the members of a roster, in the same journal entry."""
+    report = ImportReport()
+    with record.open_for_change(people_file) as journal_path:
+        journal = record.read(journal_path)
+        draft = _load_draft(people_file, journal)
+        file = RosterRows(normalize_roster_name(name), read_rows(path, report.notes.append), draft)
+        with PeopleLookup(draft) as lookup:
+            people_rows = file.list_people_rows(lookup)
+            people = list(plan_import(people_rows, lookup, report, min_sitelinks))
+            roster = file.place(lookup)
+        report.unchanged += len(file.rows) - report.rows  # the groups
+        report.rows = len(file.rows)
+        if preview is not None:
+            for person in people:
+                preview(person)
+            return report, roster, None
+        imported = _save_people(people_file, path, journal, people, report)
+        operation = replace(imported, roster=roster.plan.operation) if imported else roster.plan.operation
+        if operation is None:
+            return report, roster, None
+        entry = journal.create_entry(operation, reason, None)
+        record.append_entry(journal_path, entry)
+    return report, roster, entry
+
+
+def _load_draft(people_file: Path, journal: JournalContents) -> GazetteerDraft:
+    draft = loading.load_draft(people_file)
+    loading.apply_journal(draft, journal.active_entries)
+    return draft
+
+
+def _save_people(
+    people_file: Path, source: Path, journal: JournalContents, people: Iterable[ImportedPerson], report: ImportReport
+) -> Import | None:
+    """Write the people beside the journal, and return the operation that adds them. It is None if there are none."""
+    file_name = f"{slug(source.stem)[:60] or 'import'}-{journal.next_number:04}.jsonl"
+    _write_people(imports_directory(people_file) / file_name, people)
+    if not (report.added or report.enriched):
+        return None
+    return Import(file_name, source.name, report.added, report.enriched)
 
 
 def _write_people(path: Path, people: Iterable[ImportedPerson]) -> None:
