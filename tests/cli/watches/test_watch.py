@@ -1,4 +1,5 @@
 import json
+from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -6,6 +7,7 @@ import pytest
 
 from aggregator.cli.watches.add import add_command
 from aggregator.index import open_index
+from aggregator.watch import get_watch
 from tests.support.cli import CliRunner
 from tests.support.watches import make_outlet_story
 from tests.support.webhooks import run_webhook_server
@@ -235,3 +237,22 @@ def test_replace_feed_changes_the_feed_url(run: CliRunner) -> None:
     new_address = run("watch", "replace-feed", "harbour").stdout.strip()
     assert new_address != old_address
     assert new_address == run("watch", "show", "harbour").json["feed"]
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "name", "title"),
+    [
+        ("name,title", "m-odalys,Press for Odalys", "m-odalys", "Press for Odalys"),
+        ("Titel,Bezeichnung", "Presse für Odalys,m-odalys", "m-odalys", "Presse für Odalys"),
+        ("name,title", ",Press for Odalys", "press-for-odalys", "Press for Odalys"),
+        ("name,title", f"m-odalys,{'x' * 61}", "m-odalys", f"{'x' * 59}…"),
+        ("title", "Press for Odalys", "press-for-odalys", ""),
+    ],
+)
+def test_an_import_reads_the_title_unless_that_column_is_the_name(
+    run: CliRunner, data_dir: Path, header: str, cells: str, name: str, title: str
+) -> None:
+    (data_dir / "watches.csv").write_text(f"query,{header}\nbakery,{cells}\n", encoding="utf-8")
+    assert run("watch", "import", str(data_dir / "watches.csv")).returncode == 0
+    with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
+        assert get_watch(index, name).title == title
