@@ -9,9 +9,9 @@ from pathlib import Path
 
 from aggregator.channels.address import Channel
 from aggregator.channels.folder import append
-from aggregator.channels.mail import MailServer, with_unsubscribe_link
+from aggregator.channels.mail import MailServer, with_unsubscribe_link, without_attachment
 from aggregator.channels.mail_batch import MailBatch
-from aggregator.channels.message import MailRejected, MailUnavailable, Message, NotDelivered, Unsubscribed
+from aggregator.channels.message import MailRejected, MailTooLarge, MailUnavailable, Message, NotDelivered, Unsubscribed
 from aggregator.channels.subscriptions import get_subscription
 from aggregator.channels.webhook import WebhookClient
 from aggregator.config import Config
@@ -68,11 +68,20 @@ class Sender:
     def _send(self, message: Message, channel: Channel, secret: str, now: datetime) -> None:
         match channel.kind:
             case "mail":
-                self._send_mail(replace(message, at=now), channel.where)
+                self._send_mail_that_fits(replace(message, at=now), channel.where)
             case "webhook":
                 self.webhook_client.post(message, channel.where, secret, now)
             case "file":
                 append(message, Path(channel.where))
+
+    def _send_mail_that_fits(self, message: Message, recipient: str) -> None:
+        """Send a mail, without its attachment if we or the server find it too large."""
+        try:
+            self._send_mail(message, recipient)
+        except MailTooLarge:
+            if message.attachment is None:
+                raise
+            self._send_mail(without_attachment(message), recipient)
 
     def _send_mail(self, message: Message, recipient: str) -> None:
         if self.mail_error:  # each attempt at a server that is down can take half a minute

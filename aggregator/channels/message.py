@@ -31,6 +31,20 @@ class MailRejected(MailUnavailable):
     """The server failed on this mail for a reason other than its recipient. It may still accept other mails."""
 
 
+class MailTooLarge(NotDelivered):
+    """The mail exceeds our own limit of size, or that of the server."""
+
+
+@dataclass(frozen=True, slots=True)
+class MailAttachment:
+    """A file that only a mail has. note: what the mail says instead if it would be too large with the file."""
+
+    name: str
+    media_type: str
+    content: bytes = field(repr=False)
+    note: str
+
+
 @dataclass(frozen=True, slots=True)
 class ChatItem:
     """A linked headline in a chat message. note: an optional line below it."""
@@ -67,6 +81,7 @@ class Message:
     picture: bytes = field(default=b"", repr=False)
     unsubscribe_url: str = field(default="", repr=False)
     language: str = ENGLISH
+    attachment: MailAttachment | None = None
 
     @property
     def record(self) -> dict[str, Any]:

@@ -17,6 +17,7 @@ from aggregator.query.fields import (
     FIELDS,
     KEYWORD_FIELDS,
     PERSON_FIELDS,
+    ROSTER,
     SINGLE_WORD_FIELDS,
     Lookup,
     resolve_value,
@@ -39,7 +40,8 @@ MAX_SLOP = 10
 MAX_REPEATS_WITH_SLOP = 4  # tantivy needs 5 GB for a sloppy phrase that has one word ten times
 MIN_PREFIX_CHARS = 2  # a single letter starts a tenth of all words
 
-_FIELD_PREFIX = re.compile(rf"\b({'|'.join(FIELDS)}):", re.IGNORECASE)
+# Where `roster:` is not resolved it stays a word, so that a query never loses it and then matches everything.
+_FIELD_PREFIX = re.compile(rf"\b(?!{ROSTER}:)({'|'.join(FIELDS)}):", re.IGNORECASE)
 _ONLY_WORDS = re.compile(r"(?:\s*(?!(?:AND|OR|NOT|TO)\b)[^\W_]+(?=\s|$))+\s*")
 _COMPOUND = re.compile(r"\b\w++(?:-\w++)+")
 # Phrases and field groups are matched only to skip the operators inside them.
@@ -72,7 +74,7 @@ class _QueryTooComplex(Exception):
 def parse(text: str, lookup: Lookup | None = None) -> ParsedQuery:
     """A query with a syntax error is searched for as plain words, with a note.
 
-    Raises BadInput only for an unknown kind after `happening:`.
+    Raises BadInput only for an unknown kind after `happening:`, and for a roster that the lookup refuses.
     """
     lookup = lookup or Lookup()
     builder = _TreeBuilder(lookup)
@@ -126,6 +128,7 @@ class _TreeBuilder:
     def __init__(self, lookup: Lookup) -> None:
         self._lookup = lookup
         self._term_count = self._name_count = 0
+        self._max_names = max(MAX_LISTED_NAMES, lookup.max_listed_names)
         self.notes: list[str] = []
         self.guesses: dict[str, str] = {}
 
@@ -178,7 +181,7 @@ class _TreeBuilder:
             term_count = self._term_count
             yield part
             is_long_list = len(item.operands) > MAX_TERMS // MAX_NAME_WORDS
-            if is_long_list and self._name_count < MAX_LISTED_NAMES and self._is_name(part):
+            if is_long_list and self._name_count < self._max_names and self._is_name(part):
                 self._term_count = max(term_count, self._term_count - MAX_NAME_WORDS)
                 self._name_count += 1
 
@@ -267,7 +270,9 @@ class _TreeBuilder:
             return self._convert(item.expr, name, depth)
         if name == "published":
             return self._convert_published(item)
-        if name in PERSON_FIELDS or name in KEYWORD_FIELDS:
+        if name == ROSTER and self._lookup.roster is None:
+            return self._fall_back_to_words(item, "roster: works only in watches and on the command line")
+        if name in PERSON_FIELDS or name in KEYWORD_FIELDS or name == ROSTER:
             return self._convert_keyword(name, item.expr, depth)
         return self._fall_back_to_words(item, unknown_field_message(item.name))
 
@@ -304,6 +309,9 @@ class _TreeBuilder:
         return self._fall_back_to_words(item, f"{name}: takes a word or a phrase")
 
     def _resolve(self, name: str, text: str) -> Node | None:
+        if name == ROSTER and self._lookup.roster:  # even without a name, which would otherwise match everything
+            self._count_terms(1)
+            return self._lookup.roster(" ".join(text.split()))
         value = resolve_value(name, text, self._lookup)
         self._count_terms(value.size)
         if value.note:

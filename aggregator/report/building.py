@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from itertools import islice
 from typing import Literal
 
@@ -14,6 +14,8 @@ from aggregator.index import Hit, Index, Search
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.model import Story
 from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import MAX_ROSTER_MEMBERS
+from aggregator.people.gazetteer.rosters import get_roster_name, list_members
 from aggregator.query.nodes import Between, Everything, Exact, Node, Phrase, all_of, any_of
 from aggregator.query.periods import is_long
 from aggregator.query.unknown_names import (
@@ -28,14 +30,18 @@ from aggregator.ranking.people import find_person_threads, headline_names, headl
 from aggregator.ranking.variety import vary
 from aggregator.report.chronology import ChronologyBuilder
 from aggregator.report.periods import close_period, previous_period
+from aggregator.report.reprints import Reprint, ReprintFinder
 from aggregator.report.sections import (
+    MAX_FULL_SECTIONS,
     Chronology,
+    CoverageFigures,
     CoverageReport,
     CoverageTotals,
     PersonCoverage,
     ReportCount,
     ReportHeadline,
     ReportPeriod,
+    ReportReprint,
     ReportStatement,
     ReportStory,
     SubjectKind,
@@ -49,13 +55,14 @@ from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 from aggregator.text.urls import join_url
 
-MAX_PEOPLE = 10
+MAX_PEOPLE = MAX_FULL_SECTIONS  # on the web pages
+MAX_NAMES = MAX_ROSTER_MEMBERS  # in a command or a watch
 MAX_THREADS = 3
 MAX_EVENTS = 8
 MAX_COUNTS = 8  # outlets, and authors
 MAX_STATEMENTS = 10
 STATEMENT_CANDIDATES = 60  # the newest stories with one; many repeat each other
-MAX_LISTED_STORIES = 5_000  # of one person; a sheet can hold 65,530 links
+MAX_LISTED_STORIES = 5_000  # of one person, and as many reprints
 STORIES_PER_PAGE = 500
 MAX_DAILY_PERIOD = timedelta(days=366)  # the timeline of a longer one has weeks
 EVERYTHING = Everything()
@@ -108,30 +115,46 @@ def build_report(
     *,
     site_name: Callable[[str], str] | None = None,
     with_stories: bool = False,
+    limit: int = MAX_PEOPLE,
 ) -> CoverageReport:
     """A report with a section for each person, in the given order. Raises BadInput, UnknownPerson.
 
     people: their ids, unknown names or topics. A group has a section for each member if there is room for all of them.
     query: a further condition for all stories.
     site_name: gives the name of a site's outlet. with_stories: list every story, as the workbook does.
+    limit: the most sections that the caller allows.
     """
     members = [member for person in people for member in _members(person)]
     subjects = _to_subjects(members, gazetteer, index)
     if len(subjects) > MAX_PEOPLE:
         subjects = _to_subjects(people, gazetteer, index)
-    if not 0 < len(subjects) <= MAX_PEOPLE:
-        raise BadInput(f"a report is about 1 to {MAX_PEOPLE} people, titles or groups, not {len(subjects)}")
+    if not 0 < len(subjects) <= limit:
+        raise BadInput(f"a report is about 1 to {limit} people, titles or groups, not {len(subjects)}")
     current = close_period(period, clock)
     unit: Unit = "day" if current.end - current.start <= MAX_DAILY_PERIOD else "week"
     chart_unit = choose_chart_unit(_to_query(current), clock.now)
     outlet = cache(site_name or partial(_find_outlet_name, index))
     builder = _SectionBuilder(index, clock, current, unit, chart_unit, query, lambda site: sanitize(outlet(site)))
-    sections = [builder.build(subject, with_stories) for subject in subjects.values()]
+    is_long_list = len(subjects) > MAX_FULL_SECTIONS
+    sections = [builder.build(subject, with_stories, is_short=is_long_list) for subject in subjects.values()]
+    anybody = any_of(subject.named for subject in subjects.values())
+    together = builder.count_figures("All together", anybody) if is_long_list else None
     total = sum(section.totals.stories for section in sections) or 1
     shared = tuple(replace(section, share=round(section.totals.stories / total, 3)) for section in sections)
     previous = previous_period(current)
     has_comparison = _was_collected(index, previous)
-    return CoverageReport(current, previous, str(clock.zone), unit, shared, has_comparison, chart_unit=chart_unit)
+    return CoverageReport(
+        current, previous, str(clock.zone), unit, shared, has_comparison, chart_unit=chart_unit, together=together
+    )
+
+
+def name_rosters(report: CoverageReport, names: Sequence[str], gazetteer: Gazetteer) -> CoverageReport:
+    """Return the report with the names of these rosters, if it has a section for nobody but their members."""
+    members = {get_roster_name(gazetteer, name): list_members(gazetteer, name) for name in names}
+    member_ids = {member.id for roster in members.values() for member in roster}
+    if member_ids != {person.id for person in report.people}:
+        return report
+    return replace(report, rosters=tuple(sanitize(name) for name in members if members[name]))
 
 
 def _was_collected(index: Index, period: ReportPeriod) -> bool:
@@ -161,7 +184,9 @@ class _Subject:
 
 
 def _members(subject: ReportSubject) -> Sequence[ReportSubject]:
-    return subject.people if isinstance(subject, Topic) and subject.kind == "group" else (subject,)
+    if isinstance(subject, Topic) and subject.kind == "group" and not subject.is_whole:
+        return subject.people
+    return (subject,)
 
 
 def _to_subjects(people: Sequence[ReportSubject], gazetteer: Gazetteer, index: Index) -> dict[str, _Subject]:
@@ -197,10 +222,29 @@ class _SectionBuilder:
     query: Node
     outlet: Callable[[str], str]
 
-    def build(self, subject: _Subject, with_stories: bool) -> PersonCoverage:
+    @cached_property
+    def _reprints(self) -> ReprintFinder:
+        return ReprintFinder(self.index, self.outlet)
+
+    def count_figures(self, name: str, named: Node) -> CoverageFigures:
+        """Count the stories that match a query, with their events, outlets and reprints, in both periods."""
+        named, previous = all_of(named, self.query), previous_period(self.period)
+        stories = all_of(named, _to_query(self.period))
+        reprinting = Counter(reprint.outlet for reprint in self._reprints.find(stories))
+        totals = self._count(named, self.period)
+        return CoverageFigures(
+            name=name,
+            totals=totals,
+            previous_totals=self._count(named, previous),
+            reprints=reprinting.total(),
+            previous_reprints=sum(1 for _ in self._reprints.find(all_of(named, _to_query(previous)))),
+            outlets_with_reprints=len(self._count_outlets(stories) + reprinting) if reprinting else totals.outlets,
+        )
+
+    def build(self, subject: _Subject, with_stories: bool, *, is_short: bool) -> PersonCoverage:
         between = _to_query(self.period)
-        named = all_of(subject.named, self.query)
-        stories = all_of(named, between)
+        figures = self.count_figures(subject.name, subject.named)
+        stories = all_of(subject.named, self.query, between)
         about = all_of(subject.about, self.query, between)
         headlined = all_of(stories, subject.in_headline)
         statements = self.index.search(Search(all_of(about, headlined, _HAS_STATEMENT), "newest", STATEMENT_CANDIDATES))
@@ -211,8 +255,8 @@ class _SectionBuilder:
         return PersonCoverage(
             id=subject.id,
             name=subject.name,
-            totals=self._count(named, self.period),
-            previous_totals=self._count(named, previous_period(self.period)),
+            totals=figures.totals,
+            previous_totals=figures.previous_totals,
             share=0.0,
             timeline=counts[self.unit],
             threads=tuple(self._threads(about, stories, subject.ids)),
@@ -228,7 +272,11 @@ class _SectionBuilder:
             kind=subject.kind,
             query=subject.text,
             chart=counts[self.chart_unit],
-            chronology=self._build_chronology(subject),
+            chronology=None if is_short else self._build_chronology(subject),
+            reprints=figures.reprints,
+            previous_reprints=figures.previous_reprints,
+            outlets_with_reprints=figures.outlets_with_reprints,
+            reprint_list=self._list_reprints(stories) if with_stories and figures.reprints else (),
         )
 
     def _build_chronology(self, subject: _Subject) -> Chronology | None:
@@ -319,7 +367,22 @@ class _SectionBuilder:
             label=evidence.heading if evidence else "",
             sentence=sanitize(evidence.sentence) if evidence else "",
             shown_heading=shown.heading if shown else "",
-            withdrawal=next(story_marks(story), "") if story.is_withdrawn else "",
+            withdrawal=_describe_withdrawal(story),
+        )
+
+    def _list_reprints(self, stories: Node) -> tuple[ReportReprint, ...]:
+        reprints = islice(self._reprints.find(stories, are_whole=True), MAX_LISTED_STORIES)
+        return tuple(map(self._list_reprint, reprints))
+
+    def _list_reprint(self, reprint: Reprint) -> ReportReprint:
+        story = reprint.story
+        return ReportReprint(
+            at=self._local_time(story),
+            outlet=reprint.outlet,
+            headline=sanitize(story.title or story.url),
+            url=join_url("", story.url),
+            original_outlet=reprint.original_outlet,
+            withdrawal=_describe_withdrawal(story),
         )
 
     def _statements(self, hits: Sequence[Hit]) -> Iterator[ReportStatement]:
@@ -344,6 +407,10 @@ class _SectionBuilder:
         if story.published_precision == "day":
             return story.local_time(self.clock.zone)
         return story.time.astimezone(self.clock.zone)
+
+
+def _describe_withdrawal(story: Story) -> str:
+    return next(story_marks(story), "") if story.is_withdrawn else ""
 
 
 def _to_query(period: ReportPeriod) -> Between:

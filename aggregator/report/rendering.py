@@ -38,10 +38,12 @@ def render_html(report: CoverageReport, web: str = "", name: str = "") -> str:
     return _render("report.html.jinja", report, web, name)
 
 
-def report_mail(report: CoverageReport, web: str = "", name: str = "") -> ReportMail:
-    """The parts of a mail. The arguments are those of `render_html`."""
-    subject = f"Coverage of {report.names}, {report.period.name}"
-    return ReportMail(subject, render_text(report, web), render_html(report, web, name), to_dict(report))
+def report_mail(report: CoverageReport, web: str = "", name: str = "", *, with_sections: bool = True) -> ReportMail:
+    """The parts of a mail. with_sections: if False, a long list has only its table. See `render_html` for the rest."""
+    subject = f"{report.heading}, {report.period.name}"
+    text = _render("report.txt.jinja", report, web, "", with_sections)
+    html = _render("report.html.jinja", report, web, name, with_sections)
+    return ReportMail(subject, text, html, to_dict(report))
 
 
 def report_query(report: CoverageReport) -> str:
@@ -55,10 +57,11 @@ def report_query(report: CoverageReport) -> str:
     return urlencode([*people, *period, *condition])
 
 
-def _render(template: str, report: CoverageReport, web: str, name: str) -> str:
+def _render(template: str, report: CoverageReport, web: str, name: str, with_sections: bool = True) -> str:
     web = web.rstrip("/")
-    page = f"{web}/report?{report_query(report)}" if web else ""
-    return _environment().get_template(template).render(report=report, web=web, page=page, brand=name)
+    page = f"{web}/report?{report_query(report)}" if web and report.has_page else ""
+    values = {"report": report, "web": web, "page": page, "brand": name, "with_sections": with_sections}
+    return _environment().get_template(template).render(values)
 
 
 @cache

@@ -10,6 +10,7 @@ from aggregator.errors import UnknownPerson
 from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Group
+from aggregator.people.gazetteer.rosters import RosterMember
 from aggregator.people.spelling.fold import key
 from aggregator.query.nodes import (
     Everything,
@@ -36,6 +37,7 @@ class Topic:
     """One section for all stories that match a query. text: the query as a user would type it.
 
     people: their ids. If there are any, only headlines that name one of them are shown.
+    is_whole: a group has one section, even if there is room for one for each member.
     """
 
     kind: SubjectKind
@@ -45,6 +47,7 @@ class Topic:
     query: Node
     people: tuple[str, ...] = ()
     note: str = ""
+    is_whole: bool = False
 
     @property
     def about(self) -> Node:
@@ -111,10 +114,26 @@ def find_topic(name: str, gazetteer: Gazetteer, *, means_people: bool = False) -
         return replace(show, note=f"{show.note} For its people, ask for “{group_name} cast”.")
     own_entry = (group.id,) if group.id in gazetteer.entries else ()
     people = tuple(id for member in (*own_entry, *group.members) for id in gazetteer.ids(member))
+    topic = _group_topic(group.id, group_name, people)
+    return replace(topic, name=f"{group_name} cast") if group.kind == "cast" else topic
+
+
+def member_subject(member: RosterMember) -> str | Topic:
+    """The subject for a member of a roster: a person's id, or a group as a whole."""
+    if not member.is_group:
+        return member.id
+    return whole_group(_group_topic(member.id, sanitize(member.name), member.ids))
+
+
+def whole_group(group: Topic) -> Topic:
+    """The same group, whose members get no sections of their own."""
+    return replace(group, is_whole=True)
+
+
+def _group_topic(group_id: str, name: str, people: tuple[str, ...]) -> Topic:
     query = any_of(Exact("celebrity", id) for id in people)
-    heading = f"{group_name} cast" if group.kind == "cast" else group_name
     note = "These are the stories that name any of its members."
-    return Topic("group", group.id, heading, f'celebrity:"{group_name}"', query, people, note)
+    return Topic("group", group_id, name, f'celebrity:"{name}"', query, people, note)
 
 
 def find_printed_title(name: str, gazetteer: Gazetteer, index: Index) -> Topic | None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import astuple
 
 from aggregator.ranking.caveats import Caveats, format_caveat
-from aggregator.report.sections import CoverageReport
+from aggregator.report.sections import CoverageReport, PersonCoverage, ReportReprint, ReportStory
 from aggregator.text.spreadsheet import Cell, Chart, Link, build_sheets
 
 MAX_COLUMN_CHARS = 90
@@ -30,9 +30,11 @@ def report_workbook(report: CoverageReport) -> bytes:
         sheets["Timeline"] = _chronology(report)
     chart_sheet = f"By {report.chart_unit}"
     sheets.setdefault(chart_sheet, _timeline(report, "chart", report.chart_unit))
+    if any(person.reprint_list for person in report.people):
+        sheets["Reprints"] = _reprints(report)
     tables = {name: list(rows) for name, rows in sheets.items()}
     widths = {name: _column_widths(rows) for name, rows in tables.items()}
-    has_chart = any(person.has_chart for person in report.people)
+    has_chart = not report.is_long_list and any(person.has_chart for person in report.people)
     date_format = BAR_LABELS.get(report.chart_unit, "d mmm yyyy")
     chart = Chart(f"Stories by {report.chart_unit}", chart_sheet, "Summary", date_format) if has_chart else None
     return build_sheets(tables, widths, has_filters=True, chart=chart)[0]
@@ -48,18 +50,22 @@ def _summary(report: CoverageReport) -> Rows:
         *("person", "stories", "stories before", "events", "events before", "outlets", "outlets before"),
         *("share in %", "period", "period before", "time zone"),
         *(("counts only",) if report.condition else ()),
+        *("reprints", "reprints before", "outlets with reprints included"),
     )
-    for person in report.people:
+    for person in report.rows:
         now = astuple(person.totals)
         before = astuple(person.previous_totals) if report.has_comparison else ("", "", "")
         yield (
             person.name,
             *(count for pair in zip(now, before, strict=True) for count in pair),
-            round(100 * person.share, 1),
+            round(100 * person.share, 1) if isinstance(person, PersonCoverage) else "",
             report.period.name,
             report.previous_period.name if report.has_comparison else "",
             report.timezone,
             *((report.condition,) if report.condition else ()),
+            person.reprints,
+            person.previous_reprints if report.has_comparison else "",
+            person.outlets_with_reprints,
         )
 
 
@@ -114,11 +120,10 @@ def _stories(report: CoverageReport) -> Rows:
     yield "person", "named in", "published", "outlet", "headline", "author", "label", "sentence"
     for person in report.people:
         for story in person.story_list:
-            headline = f"[{story.withdrawal.capitalize()}] {story.headline}" if story.withdrawal else story.headline
             sentence = story.sentence if story.shown_heading else ""
             yield (
                 *(person.name, "headline" if story.is_in_headline else "text only", story.at.date(), story.outlet),
-                *(Link(headline, story.url), story.authors, story.shown_heading, sentence),
+                *(_link_headline(story), story.authors, story.shown_heading, sentence),
             )
         if (omitted := person.totals.stories - len(person.story_list)) > 0:
             yield (
@@ -131,3 +136,18 @@ def _stories(report: CoverageReport) -> Rows:
                 "",
                 "",
             )
+
+
+def _reprints(report: CoverageReport) -> Rows:
+    yield "person", "published", "outlet", "headline", "outlet of the original", "url"
+    for person in report.people:
+        for item in person.reprint_list:
+            yield person.name, item.at.date(), item.outlet, _link_headline(item), item.original_outlet, item.url
+        if (omitted := person.reprints - len(person.reprint_list)) > 0:
+            note = f"Older reprints that are not listed: {omitted:,}. Choose a shorter period."
+            yield person.name, "", "", note, "", ""
+
+
+def _link_headline(story: ReportStory | ReportReprint) -> Link:
+    mark = f"[{story.withdrawal.capitalize()}] " if story.withdrawal else ""
+    return Link(mark + story.headline, story.url)

@@ -7,11 +7,13 @@ from typing import cast
 from aggregator.errors import UnknownPerson
 from aggregator.index import Index
 from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.rosters import parse_reference
 from aggregator.query.keywords import KEYWORDS
 from aggregator.query.nodes import ExactField, Node, all_of
 from aggregator.query.site_addresses import PATH_NOTE, has_path
 from aggregator.search.lookup import build_filters, find_name, parse_time_range
 from aggregator.search.one_word import find_searched_name
+from aggregator.search.rosters import match_roster
 from aggregator.text.days import Clock
 
 
@@ -57,11 +59,13 @@ def resolve_filters(
     *,
     dashes: str = "",
     guesses_words: bool = True,
+    takes_rosters: bool = False,
 ) -> ResolvedFilters:
     """Return one query for all filters, and the notes on them. Raises BadInput, UnknownPerson.
 
     gazetteer: is called only if there is a name. dashes: what stands before the name of a filter in an error.
     guesses_words: whether the stories may decide whom one word means.
+    takes_rosters: whether a name may be "roster:NAME". It must be False for anonymous readers.
     """
     find = find_searched_name if guesses_words else find_name
     nodes: list[Node] = []
@@ -72,6 +76,9 @@ def resolve_filters(
             nodes += build_filters({cast(ExactField, field): values}, index)
             continue
         for name in values:
+            if takes_rosters and (roster := parse_reference(name)) is not None:
+                nodes.append(match_roster(gazetteer(), roster, "about" if field == "about" else "celebrity"))
+                continue
             found = find(name, gazetteer(), index, is_about=field == "about")
             if found is None:
                 raise unknown_name_error(name)

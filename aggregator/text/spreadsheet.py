@@ -1,17 +1,18 @@
 """Writes tables for spreadsheets so that no text is run as a formula."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from io import BytesIO
-from string import ascii_uppercase
 from typing import Any
 
 MAX_CELL_CHARS = 32_767  # Excel reports a workbook with a longer cell as damaged
 FORMULA = ("=", "+", "-", "@", "\t")  # a spreadsheet runs a cell that starts with one of these as a formula
 TRUNCATION_MARK = " […]"
 MAX_LINK_CHARS = 2_000  # Excel reports a workbook with a much longer link as damaged
+MAX_SHEET_LINKS = 65_530  # and one with more links on a sheet
+XLSX_MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _NEEDS_QUOTES = re.compile('[,;\t"\r\n]')
 
 
@@ -68,10 +69,10 @@ def build_sheets(
     for name, rows in sheets.items():
         sheet = book.create_sheet(name)
         sheet.freeze_panes = "A2"
-        for letter, width in zip(ascii_uppercase, (widths or {}).get(name, ()), strict=False):
-            sheet.column_dimensions[letter].width = width
+        for number, width in enumerate((widths or {}).get(name, ()), 1):
+            sheet.column_dimensions[get_column_letter(number)].width = width
         height = columns = 0
-        for row in map(tuple, rows):
+        for row in _limit_links(rows):
             truncated += sum(len(str(value)) > MAX_CELL_CHARS for value in row)
             sheet.append([_make_cell(sheet, value) for value in row])
             height, columns = height + 1, max(columns, len(row))
@@ -100,6 +101,18 @@ def format_csv_row(cells: Iterable[str], line_end: str = "\r\n") -> str:
     if texts == [""]:  # readers skip an empty line
         texts = [_quote("")]
     return ",".join(texts) + line_end
+
+
+def _limit_links(rows: Iterable[Iterable[Cell]]) -> Iterator[list[Cell]]:
+    """Yield the rows of a sheet. The links beyond its limit become text that ends in the address."""
+    link_count = 0
+    for row in rows:
+        cells = list(row)
+        for position, cell in enumerate(cells):
+            if isinstance(cell, Link) and cell.url:
+                link_count += 1
+                cells[position] = cell if link_count <= MAX_SHEET_LINKS else f"{cell.text} {cell.url}"
+        yield cells
 
 
 def _quote(cell: str) -> str:

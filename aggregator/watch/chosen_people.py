@@ -1,17 +1,19 @@
 """Finds out whether a watch asks for one person, or for several joined by OR. Its digest then gives each a place."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import datetime
 
 from aggregator.digest.chosen import ChosenPerson, choose_listed, sort_chosen
 from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.rosters import RosterMember, list_members
 from aggregator.people.spelling.fold import key
 from aggregator.query.nodes import (
     And,
     Between,
     Constant,
     Exact,
+    InRoster,
     Node,
     Not,
     Or,
@@ -40,13 +42,20 @@ def list_chosen(query: WatchQuery, gazetteer: Gazetteer, now: datetime) -> tuple
     people: list[ChosenPerson] = []
     tags: list[Exact] = []
     for alternative in _list_alternatives(subjects[0]):
-        if isinstance(alternative, Exact) and alternative.field in ("celebrity", "about"):
+        if isinstance(alternative, InRoster):
+            people += choose_members(list_members(gazetteer, alternative.name), gazetteer)
+        elif isinstance(alternative, Exact) and alternative.field in ("celebrity", "about"):
             tags.append(alternative)
         elif person := reader.read(alternative):
             people.append(person)
         elif not _is_other_spelling(alternative):
             return ()
     return sort_chosen([*people, *_group_tags(tags, query.field_names, gazetteer)])
+
+
+def choose_members(members: Iterable[RosterMember], gazetteer: Gazetteer) -> list[ChosenPerson]:
+    """Return the members of a roster as chosen people. A group is one of them."""
+    return [replace(choose_listed(member.ids, member.name, gazetteer), name=member.name) for member in members]
 
 
 def _list_conditions(node: Node) -> Iterator[Node]:
@@ -59,8 +68,8 @@ def _list_conditions(node: Node) -> Iterator[Node]:
 
 
 def _list_alternatives(node: Node) -> Iterator[Node]:
-    """Yield the parts that a query joins by OR. An unlisted name is one part."""
-    if isinstance(node, Or) and not _read_unlisted(node):
+    """Yield the parts that a query joins by OR. An unlisted name is one part, and so is a roster."""
+    if isinstance(node, Or) and not isinstance(node, InRoster) and not _read_unlisted(node):
         for part in node.parts:
             yield from _list_alternatives(part)
     else:

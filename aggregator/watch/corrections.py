@@ -24,7 +24,7 @@ def correct_pending(claimed: ClaimedWatch, watch: Watch, parser: WatchQueryParse
         if not slot.outgoing.pending(watch.channels):
             continue
         stored = slot.outgoing.bulletin.alerts
-        alerts = correct_items(claimed.index, stored, lambda: parser.parse_watch(watch).node)
+        alerts = correct_items(claimed.index, stored, lambda: parser.parse_stored(watch).node)
         if alerts != stored:
             outgoing = slot.outgoing.with_alerts(alerts)
             claimed.update_slot(slot, outgoing if alerts else replace(outgoing, deliveries=()))

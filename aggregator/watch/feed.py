@@ -31,7 +31,7 @@ def get_feed(index: Index, path: str, feed_url: str, web: str = "", parser: Watc
     """
     watch = _find_watch(index, path)
     stored = tuple(slot.outgoing.bulletin for slot in load_bulletins(index, watch.name))
-    bulletins = correct_items(index, stored, lambda: parser.parse_watch(watch).node if parser else EVERYTHING)
+    bulletins = correct_items(index, stored, lambda: parser.parse_stored(watch).node if parser else EVERYTHING)
     return render_feed(watch.name, bulletins, watch.since, feed_url, web, watch.title)
 
 

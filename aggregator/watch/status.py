@@ -42,7 +42,7 @@ def last_delivery_times(index: Index) -> dict[str, datetime]:
 def _is_failing(index: Index, watch: Watch) -> bool:
     if watch.is_paused:
         return False
-    if watch.pace in ("weekly", "digest"):
+    if not watch.sends_alerts:
         failing = {channel for channel in watch.channels if delivery_log(index, watch, channel).is_failing()}
     else:
         failing = {failure.channel for failure in load_state(index, watch.name).health}.intersection(watch.channels)

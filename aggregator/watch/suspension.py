@@ -1,4 +1,4 @@
-"""Suspends the webhook of a watch that sends digests or weekly reports, once it wants no more messages.
+"""Suspends the webhook of a watch that sends digests or reports, once it wants no more messages.
 
 The suspension is stored where that of alerts is, so the same pages and commands show it and end it.
 """

@@ -14,10 +14,10 @@ from aggregator.query.parser import MAX_QUERY_CHARS
 from aggregator.text.printable import sanitize
 from aggregator.watch.hours import normalise_quiet_hours, normalise_timezone
 
-Pace = Literal["15m", "hourly", "daily", "digest", "urgent", "weekly"]
+Pace = Literal["15m", "hourly", "daily", "digest", "urgent", "weekly", "monthly"]
 PACES: tuple[Pace, ...] = get_args(Pace)
 MIN_INTERVALS = {"15m": timedelta(minutes=15), "hourly": timedelta(hours=1)}  # between two messages
-MORNING = time(8)  # when the paces "urgent" and "weekly" send, in the watch's time zone
+MORNING = time(8)  # when the paces "urgent", "weekly" and "monthly" send, in the watch's time zone
 MAX_CLOCK_SKEW = timedelta(minutes=10)  # a stored time that is further ahead came from a wrong clock
 MAX_CHANNELS = 10
 MAX_NAME_CHARS = 40
@@ -33,7 +33,7 @@ class Watch:
     channels: addresses such as "mail:ada@example.org".
     since: only stories first seen after this time are reported.
     pace: the minimum time between two messages. "urgent" sends urgent alerts at once and the others each morning.
-        "digest" sends a daily digest instead of alerts, and "weekly" a coverage report.
+        "digest" sends a daily digest instead of alerts, and "weekly" or "monthly" a coverage report.
     quiet: the hours in which nothing is sent, such as "22:00-07:00", or empty.
     timezone: of the quiet hours and of days.
     title: the name that users read, as it was typed; empty if that is `name`.
@@ -87,6 +87,16 @@ class Watch:
         """The name that pages and messages show."""
         return self.title or self.name
 
+    @property
+    def sends_reports(self) -> bool:
+        """Whether its pace is that of a coverage report."""
+        return self.pace in ("weekly", "monthly")
+
+    @property
+    def sends_alerts(self) -> bool:
+        """Whether it sends alerts, and not digests or reports."""
+        return self.pace != "digest" and not self.sends_reports
+
     def is_visible_to(self, key_name: str) -> bool:
         """Whether a key may see and change the watch."""
         return not self.is_private or self.owner == key_name
@@ -112,7 +122,7 @@ class Watch:
 
     def may_send(self, now: datetime, last_sent: datetime | None) -> bool:
         """Whether the pace allows a new bulletin."""
-        if self.pace in ("digest", "weekly"):
+        if not self.sends_alerts:
             return False
         if self.pace == "urgent" or last_sent is None or last_sent > now + MAX_CLOCK_SKEW:
             return True

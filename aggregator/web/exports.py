@@ -10,7 +10,7 @@ from fastapi import APIRouter, Query, Response
 from aggregator.model import EVIDENCE_HEADINGS, to_dict
 from aggregator.service.context import AppContext
 from aggregator.text import jsonlines
-from aggregator.text.spreadsheet import build_workbook, escape_formula, format_csv_row
+from aggregator.text.spreadsheet import XLSX_MEDIA_TYPE, build_workbook, escape_formula, format_csv_row
 from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.requests.parameters import SearchParams, run_search
 from aggregator.web.views.schemas import StorySummary
@@ -21,7 +21,7 @@ router = APIRouter(include_in_schema=False)
 ExportFormat = Literal["xlsx", "csv", "jsonl"]
 MAX_EXPORTED_STORIES = 500  # `aggregator export` has no limit
 MEDIA_TYPES: dict[ExportFormat, str] = {
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "xlsx": XLSX_MEDIA_TYPE,
     "csv": "text/csv; charset=utf-8",
     "jsonl": "application/jsonl; charset=utf-8",
 }

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from aggregator.channels import Sender, parse_channel
-from aggregator.channels.message import MailRejected, MailUnavailable, NotDelivered
+from aggregator.channels.message import MailRejected, MailTooLarge, MailUnavailable, NotDelivered
 from tests.support.durations import HOUR
 from tests.support.mail import MESSAGE, PASSWORD, USER, Mailbox, make_mail_config
 from tests.support.newsroom import NOON
@@ -68,7 +68,7 @@ def test_a_batch_reconnects_when_a_connection_takes_no_more_mails(
         ("554 5.2.2 mailbox full", MailRejected),
         ("451 Try later", MailRejected),
         ("550 No such user", NotDelivered),
-        ("552 5.3.4 Message size exceeds the limit", NotDelivered),
+        ("552 5.3.4 Message size exceeds the limit", MailTooLarge),
     ],
 )
 def test_a_refusal_of_the_whole_mail_is_rarely_the_fault_of_the_recipient(

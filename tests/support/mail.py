@@ -44,6 +44,7 @@ class Mailbox:
     sender_error: str = ""
     recipient_errors: dict[str, str] = field(default_factory=dict)
     sender_attempts: int = 0
+    max_bytes: int | None = None
 
     @property
     def mails(self) -> list[EmailMessage]:
@@ -69,6 +70,8 @@ class Mailbox:
     async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:
         if self.data_error:
             return self.data_error
+        if self.max_bytes and len(envelope.original_content or b"") > self.max_bytes:
+            return "552 5.3.4 Message too big for system"
         self.raw.append(envelope.original_content or b"")
         self.recipients.append(envelope.rcpt_tos)
         self.secure.append(session.ssl is not None or getattr(server.transport, "_ssl_protocol", None) is not None)

@@ -64,9 +64,9 @@ def test_a_failed_mail_is_reported_and_retried(subscriber: Subscriber, mailbox: 
     assert "not sent to mail:ada@example.org" in subscriber.check(MONDAY, **settings).faults[0]
     mailbox.data_error = ""
     assert [subscriber.check(MONDAY + delay, **settings).delivered for delay in (MINUTE, HOUR, DAY)] == [0, 1, 0]
-    for part in mailbox.mails[0].iter_parts():
-        assert HEADLINE in part.get_content()  # type: ignore[attr-defined]
-        assert "https://news.example/unsubscribe/" in part.get_content()  # type: ignore[attr-defined]
+    for part in (mailbox.mails[0].get_body((subtype,)) for subtype in ("plain", "html")):
+        assert HEADLINE in part.get_content()  # type: ignore[union-attr]
+        assert "https://news.example/unsubscribe/" in part.get_content()  # type: ignore[union-attr]
 
 
 def test_a_report_needs_a_recipient(subscriber: Subscriber) -> None:

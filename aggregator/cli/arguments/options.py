@@ -13,7 +13,8 @@ Celebrities = Annotated[
         "--celebrity",
         "-c",
         metavar="NAME",
-        help="Only stories that mention this person, by any alias. Repeat to require several people.",
+        help="Only stories that mention this person, by any alias, or any member of roster:NAME. Repeat to require "
+        "several people.",
         autocompletion=complete_celebrity,
     ),
 ]

@@ -13,6 +13,7 @@ from aggregator.query.fields import Lookup
 from aggregator.query.nodes import Between, Node
 from aggregator.search import lookup as search_lookup
 from aggregator.search.filters import Filters, resolve_filters
+from aggregator.search.rosters import with_rosters
 from aggregator.text.days import Clock
 
 _LISTED_FIELDS: tuple[FacetField, ...] = ("site", "author", "language")  # an empty result lists their stored values
@@ -48,7 +49,13 @@ class Selection:
     def to_query(self, names: PersonLookup, clock: Clock, index: Index) -> Node:
         """One query that combines all filters. Notes on them go to stderr. Raises UnknownPerson, BadInput."""
         resolved = resolve_filters(
-            self.filters, index, lambda: names.gazetteer, clock, names.unknown_name_error, dashes="--"
+            self.filters,
+            index,
+            lambda: names.gazetteer,
+            clock,
+            names.unknown_name_error,
+            dashes="--",
+            takes_rosters=True,
         )
         for note in resolved.notes:
             print_message(f"note: {note}")
@@ -77,8 +84,9 @@ class Selection:
 
 
 def make_query_lookup(names: PersonLookup, clock: Clock, index: Index | None = None) -> Lookup:
-    """The object that resolves people and dates in a query. With *index*, it also resolves outlet names to sites."""
-    return search_lookup.build_lookup(lambda: names.gazetteer, clock.period, index, clock.zone)
+    """The object that resolves people, rosters and dates in a query. With *index*, it also resolves outlets."""
+    lookup = search_lookup.build_lookup(lambda: names.gazetteer, clock.period, index, clock.zone)
+    return with_rosters(lookup, lambda: names.gazetteer)
 
 
 def parse_date_range(since: str | None, until: str | None, clock: Clock) -> Between:

@@ -1,6 +1,7 @@
 """`aggregator report`."""
 
 import sys
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated, Literal
 
@@ -15,6 +16,7 @@ from aggregator.config import Config
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.index import Index
 from aggregator.model import to_json
+from aggregator.people.gazetteer.rosters import parse_reference, require_members
 from aggregator.report import (
     CoverageReport,
     build_report,
@@ -23,9 +25,9 @@ from aggregator.report import (
     render_text,
     report_workbook,
 )
-from aggregator.report.building import ReportSubject, find_subjects
+from aggregator.report.building import MAX_NAMES, MAX_PEOPLE, ReportSubject, find_subjects, name_rosters
 from aggregator.report.periods import close_period, find_last_complete_range
-from aggregator.report.subjects import MeantPerson, title_topic
+from aggregator.report.subjects import MeantPerson, member_subject, title_topic
 from aggregator.text.days import Clock
 from aggregator.text.files import save
 
@@ -44,7 +46,9 @@ def write_report(
     people: Annotated[
         list[str] | None,
         typer.Argument(
-            metavar="NAME", help="People, titles or groups, each in quotes.", autocompletion=complete_celebrity
+            metavar="NAME",
+            help="Up to 200 people, titles or groups, each in quotes, or roster:NAME.",
+            autocompletion=complete_celebrity,
         ),
     ] = None,
     celebrities: Annotated[
@@ -88,7 +92,8 @@ def write_report(
 
     A title is the name of a show or a film, and a group is a band, a family or a cast. The report has a section for
     each name. It compares the numbers of stories, events and outlets with those of the period before. It also lists the
-    main threads and events, the outlets and authors who wrote most, and allegations and denials.
+    main threads and events, the outlets and authors who wrote most, and allegations and denials. With more than ten
+    names, it has one table and short sections.
 
     Examples:
 
@@ -97,6 +102,8 @@ def write_report(
         aggregator report "Kanye West" --since 2026-10-01 --until 2026-10-31 --out october.xlsx
 
         aggregator report "Love Island" "British royal family"
+
+        aggregator report roster:Clients --period "last month" --out clients.xlsx
     """
     out = None if out == STDOUT else out
     output_format = output_format or _format_from_extension(out)
@@ -107,16 +114,21 @@ def write_report(
     people, celebrities, titles = people or [], celebrities or [], titles or []
     if not any(map(str.strip, (*people, *celebrities, *titles))):
         raise BadInput('name at least one person or title, for example: aggregator report "Taylor Swift"')
+    rosters = [name for name in map(parse_reference, (*people, *celebrities)) if name is not None]
+    members = [member_subject(member) for name in rosters for member in require_members(names.gazetteer, name)]
+    people, celebrities = _without_rosters(people), _without_rosters(celebrities)
     between = parse_report_period(clock, period, since, until)
     if period and (complete := find_last_complete_range(period, clock)):
         between = complete
         dates = close_period(between, clock).name
         print_message(f"{period!r} has only begun today, so the report covers {dates}; for today, use --period today")
     with open_project_index(config) as index:
-        ids = [*_find_subjects(people, celebrities, names, index), *map(title_topic, titles)]
+        subjects = [*members, *_find_subjects(people, celebrities, names, index), *map(title_topic, titles)]
+        with_stories = output_format in ("xlsx", "json")
         report = build_report(
-            index, names.gazetteer, ids, between, clock, with_stories=output_format in ("xlsx", "json")
+            index, names.gazetteer, subjects, between, clock, with_stories=with_stories, limit=MAX_NAMES
         )
+        report = name_rosters(replace(report, is_private=bool(rosters)), rosters, names.gazetteer)
         if report.is_empty:
             print_message(empty_index_hint(index, config) or f"no story of {report.period.name} names {report.names}")
     content = _render(report, output_format, config)
@@ -129,10 +141,15 @@ def write_report(
         write_stdout([content])
 
 
+def _without_rosters(names: list[str]) -> list[str]:
+    return [name for name in names if parse_reference(name) is None]
+
+
 def _find_subjects(people: list[str], celebrities: list[str], names: PersonLookup, index: Index) -> list[ReportSubject]:
     """Words without quotes are one name, if somebody or something has it. A couple stands for both people."""
     joined = " ".join(people)
-    are_separate = all(map(names.find_people, people)) and not names.find_people(joined)
+    are_listed = all(map(names.find_people, people)) and not names.find_people(joined)
+    are_separate = are_listed or sum(" " in name for name in people) > MAX_PEOPLE
     if not are_separate and find_subjects(joined, names.gazetteer, index):
         people = [joined]
     elif len(people) > 1 and " " not in "".join(people) and not any(map(names.find_people, people)):

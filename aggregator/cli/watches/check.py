@@ -34,6 +34,8 @@ def check_command(
         if dry_run:
             for message in checks.preview(index, config, now, names or ()):
                 print_lines([f"Subject: {sanitize_lines(message.subject)}", "", sanitize_lines(message.text)])
+            for fault in checks.list_roster_faults(index, config, now, names or ()):
+                print_message(fault)
             return
         report = checks.check_watches(index, config, now, names or ())
     print_message(

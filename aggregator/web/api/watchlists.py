@@ -32,7 +32,7 @@ class WatchRequest(BaseModel):
     pace: Pace = Field(
         default="15m",
         description="The minimum time between messages. `urgent` sends urgent alerts at once and the others daily, "
-        "`digest` the daily digest, and `weekly` a coverage report.",
+        "`digest` the daily digest, and `weekly` or `monthly` a coverage report.",
     )
     quiet: str = Field(default="", max_length=11, description='Hours in which nothing is sent, such as "22:00-07:00".')
     timezone: str = Field(default="", max_length=50, description="For hours and days. The default is the server's.")

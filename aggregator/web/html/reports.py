@@ -20,6 +20,7 @@ from aggregator.search.lookup import resolve_names
 from aggregator.service.context import AppContext
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.following import people_in_query
+from aggregator.watch.queries import WatchQueryParser
 from aggregator.web.exports import MEDIA_TYPES
 from aggregator.web.html.rendering import render_page
 from aggregator.web.requests.dependencies import CurrentContext, watch_parser
@@ -71,7 +72,7 @@ def report_page(params: Annotated[ReportParams, Query()], context: CurrentContex
 def report_download(params: Annotated[ReportParams, Query()], context: CurrentContext) -> Response:
     """The report as a workbook."""
     report = _build(params, context, with_stories=True)
-    headers = {"Content-Disposition": f'attachment; filename="coverage-{report.period.start:%Y-%m-%d}.xlsx"'}
+    headers = {"Content-Disposition": f'attachment; filename="{report.file_name}"'}
     return Response(report_workbook(report), media_type=MEDIA_TYPES["xlsx"], headers=headers)
 
 
@@ -80,7 +81,7 @@ def _build(params: ReportParams, context: AppContext, *, with_stories: bool = Fa
     words = (params.preset,) if params.preset else (params.period, params.since, params.until)
     dates = parse_report_period(clock, *words) if any(words) else None
     people = _find_subjects(params.celebrity, context)
-    index, parser = context.index, watch_parser(context)
+    index, parser = context.index, _public_parser(context)
     query, period = take_typed_period(params.q.strip(), dates, parser.lookup, clock)
     condition = parser.parse(query).node if query else EVERYTHING
     if query and not people:
@@ -97,6 +98,11 @@ def _build(params: ReportParams, context: AppContext, *, with_stories: bool = Fa
         with_stories=with_stories,
     )
     return replace(report, query=query, condition=describe_query(index, parser, query, clock)) if query else report
+
+
+def _public_parser(context: AppContext) -> WatchQueryParser:
+    """Anybody may open a report, so its query takes no roster."""
+    return replace(watch_parser(context), takes_rosters=False)
 
 
 def _find_subjects(values: Sequence[str], context: AppContext) -> list[ReportSubject]:
@@ -145,7 +151,7 @@ def _watch_query(report: CoverageReport, context: AppContext) -> str:
     )
     if not report.query:
         return people
-    if set(people_in_query(watch_parser(context).parse(report.query).node)) == set(ids):
+    if set(people_in_query(_public_parser(context).parse(report.query).node)) == set(ids):
         return report.query
     return f"({people.replace('about:', 'celebrity:')}) ({report.query})"
 

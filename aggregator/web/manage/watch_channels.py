@@ -47,7 +47,7 @@ def channel_statuses(context: AppContext, watch: Watch) -> list[ChannelStatus]:
         elif failure := state.failure_of(channel.text):
             condition = "suspended" if failure.parked else "failing"
             status = replace(status, problem=f"{condition}: {failure.error}", is_suspended=bool(failure.parked))
-        elif watch.pace in ("weekly", "digest") and delivery_log(context.index, watch, channel.text).is_failing():
+        elif not watch.sends_alerts and delivery_log(context.index, watch, channel.text).is_failing():
             status = replace(status, problem="the last delivery failed; “Send a test” shows why")
         if channel.kind != "feed":
             statuses.append(status)

@@ -8,6 +8,7 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Person
 from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.rosters import parse_reference
 from aggregator.people.spelling.fold import key
 from aggregator.query.unknown_names import is_full_name
 from aggregator.search.lookup import NEAREST, find_name
@@ -87,6 +88,8 @@ def _is_one_name(gazetteer: Gazetteer, first: str, second: str) -> bool:
 
 def _to_value(gazetteer: Gazetteer, name: str, index: Index | None) -> str:
     """The id, or an unknown name in quotes, which is watched as a phrase. Raises BadInput."""
+    if parse_reference(name) is not None:
+        raise BadInput(f"“{name[:80]}” is not a person; write it into the field for a search")
     found = _find_people(gazetteer, name)
     if len(found) > 1:
         choices = " or ".join(f"“{_unique_name(gazetteer, person)}”" for person in found[:MAX_SHOWN_CHOICES])

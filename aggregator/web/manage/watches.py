@@ -11,6 +11,8 @@ from fastapi import APIRouter, Depends, Path, Query, Response
 from fastapi.responses import RedirectResponse
 
 from aggregator.errors import BadInput, UnknownWatch
+from aggregator.query.nodes import InRoster
+from aggregator.query.rosters import find_rosters
 from aggregator.service.context import AppContext
 from aggregator.watch import Watch, WatchQueryParser, store
 from aggregator.watch.checks import send_test
@@ -273,10 +275,19 @@ def _render_list(
         signing_keys=keys,
         watches=[(watch, channel_statuses(context, watch)) for watch in watches],
         meanings={watch.name: describe_query(index, parser.for_watch(watch), watch.query, clock) for watch in watches},
+        rosters={watch.name: _list_rosters(parser, watch) for watch in watches},
         feeds={watch.name: current_feed_path(index, watch.name) for watch in watches if "feed" in watch.channels},
         last_messages=last_delivery_times(index),
         paces=PACE_NAMES,
     )
+
+
+def _list_rosters(parser: WatchQueryParser, watch: Watch) -> list[InRoster]:
+    """Return the rosters in a watch's query. The page of a search takes none, so the list must not link to it."""
+    try:
+        return list(find_rosters(parser.parse_stored(watch).parsed, with_excluded=True))
+    except BadInput:
+        return []
 
 
 def _render_form(
