@@ -14,6 +14,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.config.times import Recurrence
+from aggregator.text.spreadsheet import build_workbook
 from tests.support.console_examples import Shell
 from tests.support.forked import ROOT, ForkedProcess
 from tests.support.mail import Mailbox
@@ -75,6 +76,21 @@ def test_the_recipe_of_the_digest_mails_it_and_schedules_it_for_seven(shell: She
     zone = ZoneInfo(runpy.run_path(str(shell.folder / "settings" / "digest.py"))["TIMEZONE"])
     midnight = datetime(2026, 7, 1, tzinfo=zone)
     assert Recurrence.parse(jobs["digest"]).next_after(midnight, zone) == midnight.replace(hour=7)
+
+
+def test_the_opening_of_the_digests_guide_leads_from_a_spreadsheet_to_a_mail(shell: Shell, mailbox: Mailbox) -> None:
+    add_stories(shell, 0, 12, 24, 36)
+    workbook, _ = build_workbook([["Artist"], ["Odessa Quill"], ["Juniper Hale"]])
+    (shell.folder / "artists.xlsx").write_bytes(workbook)
+    opening = (ROOT / "docs" / "digest.md").read_text(encoding="utf-8").split("\n## ")[0]
+    commands = read_commands(opening)
+
+    for command in commands:
+        shell.run(command)
+
+    assert HEADLINE in mailbox.mails[0]["Subject"]
+    assert b"Juniper Hale" in mailbox.raw[0]
+    assert "\n    ".join(commands) in (ROOT / "README.md").read_text(encoding="utf-8")
 
 
 def test_the_recipe_of_a_watch_mails_a_test_and_an_alert(shell: Shell, mailbox: Mailbox) -> None:
