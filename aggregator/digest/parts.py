@@ -1,0 +1,106 @@
+"""The ordered parts from which the templates and chat messages print a digest."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Literal
+
+from aggregator.digest.edition import BriefEvent, DigestEntry, DigestEvent, ItemUpdate
+from aggregator.digest.later_headlines import LaterHeadline
+from aggregator.text.printable import comparison_key
+
+News = DigestEvent | BriefEvent
+# "events" has the main events and no heading. "section" is "More about" somebody, and "not_shown" has only a note.
+PartKind = Literal["since_midnight", "person", "events", "also", "mentions", "not_shown", "watched", "section"]
+
+
+@dataclass(frozen=True, slots=True)
+class Naming:
+    """An entry whose excerpt shows what an item has to do with a person.
+
+    is_from_headline_story: it stands below the headline of its own story, so it needs no link and no updates.
+    """
+
+    entry: DigestEntry
+    is_from_headline_story: bool
+    updates: tuple[ItemUpdate, ...] = ()
+    later: LaterHeadline | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PartItem:
+    """A headline with what stands around it.
+
+    news: None if only the namings are printed, because their event stands above as somebody else's news.
+    whose: the names of the chosen people whom it is about, or whom it mentions.
+    """
+
+    news: News | None
+    whose: str = ""
+    namings: tuple[Naming, ...] = ()
+
+    @property
+    def has_summary(self) -> bool:
+        return isinstance(self.news, DigestEvent)
+
+    @property
+    def new_namings(self) -> tuple[Naming, ...]:
+        """Return the namings without those that the summary or the quotation already has."""
+        if not isinstance(self.news, DigestEvent):
+            return self.namings
+        quote = self.news.shown_quote
+        shown = comparison_key(f"{self.news.teaser()} {quote.sentence if quote else ''}")
+        return tuple(naming for naming in self.namings if comparison_key(naming.entry.excerpt) not in shown)
+
+
+@dataclass(frozen=True, slots=True)
+class DigestPart:
+    """A heading, its items, and a sentence that counts what they leave out. id: that of its element in HTML."""
+
+    kind: PartKind
+    heading: str = ""
+    items: tuple[PartItem, ...] = ()
+    note: str = ""
+    id: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Arrangement:
+    """What the templates show of an edition, in the current language. Its corrections and removals follow the parts.
+
+    size: how much the digest has, such as "7 events". It is empty if it has nothing.
+    closing: the sentences with the names of those who have no item.
+    """
+
+    parts: tuple[DigestPart, ...]
+    size: str
+    closing: tuple[str, ...] = ()
+
+    def parts_of(self, *kinds: PartKind) -> list[DigestPart]:
+        """Return the parts of these kinds, in the order of the kinds."""
+        return [part for kind in kinds for part in self.parts if part.kind == kind]
+
+    def items_of(self, *kinds: PartKind) -> list[PartItem]:
+        """Return the items of `parts_of`, for a format without headings."""
+        return [item for part in self.parts_of(*kinds) for item in part.items]
+
+
+def drop_empty(parts: Iterable[DigestPart]) -> tuple[DigestPart, ...]:
+    return tuple(part for part in parts if part.items or part.note)
+
+
+def lead_of(news: News) -> DigestEntry | BriefEvent:
+    """Return the story whose headline an item shows."""
+    return news.lead if isinstance(news, DigestEvent) else news
+
+
+def distinct_namings(namings: Iterable[Naming]) -> tuple[Naming, ...]:
+    """Return the first of the namings that quote the same words."""
+    by_words: dict[str, Naming] = {}
+    for naming in namings:
+        by_words.setdefault(naming.entry.excerpt, naming)
+    return tuple(by_words.values())
+
+
+def join_names(names: Sequence[str]) -> str:
+    separator = "; " if any("," in name for name in names) else ", "
+    return separator.join(names)
