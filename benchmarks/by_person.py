@@ -18,6 +18,7 @@ from pathlib import Path
 from random import Random
 
 from benchmarks import labelled
+from benchmarks.commands import RUNNER_SCRIPT
 from benchmarks.results import Results
 from benchmarks.scorers.by_person import SHARES, DigestScorer, Row, list_roles
 from benchmarks.scorers.rows import read_objects
@@ -28,9 +29,10 @@ MAX_DAY_CHARS = 700_000  # of text, which keeps the run short
 ONE_DAY = timedelta(days=1)
 
 
-def run(project: Path, *arguments: object, stdin: str = "") -> str:
-    """Run a command in a folder, and return its output. Exits if it fails."""
-    command = [sys.executable, "-m", "aggregator", *map(str, arguments)]
+def run(project: Path, *arguments: object, stdin: str = "", now: datetime | None = None) -> str:
+    """Run a command in a folder, and return its output. Exits if it fails. now: sets its clock."""
+    program = ["-c", RUNNER_SCRIPT, now.isoformat()] if now else ["-m", "aggregator"]
+    command = [sys.executable, *program, *map(str, arguments)]
     process = subprocess.run(command, cwd=project, input=stdin, capture_output=True, encoding="utf-8", check=False)
     if process.returncode:
         sys.exit(f"{' '.join(command)} ended with status {process.returncode}:\n{process.stderr[-2000:]}")
@@ -46,9 +48,22 @@ def list_records(rows: Sequence[Row], day: date, shift: timedelta) -> Iterator[s
         room -= len(row["text"] or "")
         if room < 0:
             return
-        published = datetime.fromisoformat(row["published"]) + shift
-        record = {name: row[name] for name in ("title", "url", "site")}
-        yield json.dumps(record | {"body": row["text"], "language": "en", "published": published.isoformat()}) + "\n"
+        yield format_record(row, datetime.fromisoformat(row["published"]) + shift)
+
+
+def format_record(row: Row, published: datetime) -> str:
+    """Return a story as a line for `index add`."""
+    record = {name: row[name] for name in ("title", "url", "site")}
+    return json.dumps(record | {"body": row["text"], "language": "en", "published": published.isoformat()}) + "\n"
+
+
+def export_stories(project: Path) -> list[Row]:
+    return [json.loads(line) for line in run(project, "export", "--format", "jsonl").rstrip().split("\n")]
+
+
+def list_names(stories: Iterable[Row]) -> dict[str, str]:
+    """Return the name of each listed person in these stories, by id."""
+    return {person["id"]: person["name"] for story in stories for person in story["people"] if person["id"]}
 
 
 def draw_roster(random: Random, stories: Sequence[Row], known_ids: Iterable[str]) -> list[str]:
@@ -76,8 +91,8 @@ def score_set(project: Path, rows: Sequence[Row], first_day: date, seed: str, sc
     records = [*list_records(rows, first_day, shift), *list_records(rows, first_day + ONE_DAY, shift)]
     run(project.parent, "init", project, "--empty")
     run(project, "index", "add", "-", stdin="".join(records))
-    stories = [json.loads(line) for line in run(project, "export", "--format", "jsonl").rstrip().split("\n")]
-    names = {person["id"]: person["name"] for story in stories for person in story["people"] if person["id"]}
+    stories = export_stories(project)
+    names = list_names(stories)
     for day_number, day in enumerate((yesterday - ONE_DAY, yesterday)):
         of_day = [story for story in stories if story["published"].startswith(str(day))]
         for number in range(ROSTERS_PER_DAY):

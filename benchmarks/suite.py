@@ -17,7 +17,7 @@ QUICK = (
     "attribution", "by_celebrity", "claims", "clusters", "digests", "duplicates", "extraction", "follow_ups",
     "headlines", "known_items", "people", "recent", "rechecks", "search", "searches", "story_urls", "threads",
     "whole_pages", "whole_texts", "archives", "persons_year", "markets", "turns", "suspects", "other_languages",
-    "listing", "surnames", "same_question", "by_person",
+    "listing", "surnames", "same_question", "by_person", "complete",
 )  # fmt: skip
 SLOW = (
     "alerts", "backfill", "commands", "copying", "crawl", "daemon", "day", "editorial", "failover", "faults", "growth",

@@ -67,6 +67,7 @@ class Message:
     picture: a JPEG or PNG that the HTML refers to by the Content-ID PICTURE; may be empty.
     unsubscribe_url: where a POST unsubscribes the recipient of a mail; may be empty.
     language: that of the words that a channel adds, such as the link to unsubscribe.
+    shorter_headlines: ever shorter forms of `headlines`, for a chat in which those would take too many messages.
     """
 
     id: str
@@ -82,6 +83,7 @@ class Message:
     unsubscribe_url: str = field(default="", repr=False)
     language: str = ENGLISH
     attachment: MailAttachment | None = None
+    shorter_headlines: tuple[tuple[ChatItem, ...], ...] = field(default=(), repr=False, kw_only=True)
 
     @property
     def record(self) -> dict[str, Any]:

@@ -1,8 +1,10 @@
 """The people whom a digest was asked for, and what a story has to do with each of them."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
+from typing import Self
 
 from aggregator.model import Story
 from aggregator.people import Gazetteer
@@ -65,6 +67,37 @@ class Appearance:
     @property
     def is_in_headline(self) -> bool:
         return headline_names(self.story, self.ids)
+
+    @property
+    def is_about(self) -> bool:
+        """Return whether it is one of their own stories: it is their news, or its tag says that it is about them."""
+        if self.may_be_namesake:
+            return False
+        return self.is_own or any(tag.role == "about" for tag in self.story.people if tag.id in self.ids)
+
+
+@dataclass(frozen=True, slots=True)
+class DayAppearances:
+    """The appearances of the chosen people in some stories. by_story: by the id of the story."""
+
+    by_person: Mapping[ChosenPerson, Sequence[Appearance]]
+    by_story: Mapping[str, Sequence[Appearance]]
+
+    @classmethod
+    def find(cls, stories: Iterable[Story], people: Collection[ChosenPerson]) -> Self:
+        by_person: dict[ChosenPerson, list[Appearance]] = defaultdict(list)
+        by_story: dict[str, list[Appearance]] = defaultdict(list)
+        for story in stories:
+            for appearance in find_appearances(story, people):
+                by_person[appearance.person].append(appearance)
+                by_story[story.id].append(appearance)
+        return cls(dict(by_person), dict(by_story))
+
+    def of_person(self, person: ChosenPerson) -> Sequence[Appearance]:
+        return self.by_person.get(person, ())
+
+    def of_story(self, story_id: str) -> Sequence[Appearance]:
+        return self.by_story.get(story_id, ())
 
 
 def choose_listed(ids: Sequence[str], typed_name: str, gazetteer: Gazetteer) -> ChosenPerson:

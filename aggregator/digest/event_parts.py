@@ -34,7 +34,7 @@ def arrange_events(edition: Edition) -> Arrangement:
     entries = _group_entries(edition)
     own, mentions = _split_items(edition, entries)
     is_by_person = len(edition.roster) > 1
-    overnight = tuple(_build_overnight_item(brief, edition) for brief in edition.since_midnight)
+    overnight = tuple(build_overnight_item(brief, edition) for brief in edition.since_midnight)
     parts = [DigestPart("since_midnight", gettext("Since midnight"), overnight, id="since-midnight")]
     parts += _build_person_parts(own) if is_by_person else _build_main_parts(own.get((), ()))
     parts.append(DigestPart("mentions", gettext("Mentioned in other stories"), tuple(mentions)))
@@ -51,7 +51,7 @@ def arrange_events(edition: Edition) -> Arrangement:
     if edition.roster:
         count = sum(map(len, own.values())) + sum(item.news is not None for item in mentions)
     size = ngettext("%(num)s event", "%(num)s events", count) if count else ""
-    return Arrangement(drop_empty(parts), size, tuple(_name_the_rest(edition)) if is_by_person else ())
+    return Arrangement(drop_empty(parts), size, edition.minutes, tuple(_name_the_rest(edition)) if is_by_person else ())
 
 
 def _group_entries(edition: Edition) -> EntriesByEvent:
@@ -118,7 +118,8 @@ def _build_item(news: News, entries: Sequence[PersonEntry], further: Sequence[Na
     return PartItem(news, join_names(_list_names(news, entries)), distinct_namings([*further, *namings]))
 
 
-def _build_overnight_item(brief: BriefEvent, edition: Edition) -> PartItem:
+def build_overnight_item(brief: BriefEvent, edition: Edition) -> PartItem:
+    """Return a headline since midnight, with the people whom it names."""
     entries = [(line, entry) for line in edition.roster for entry in line.since_midnight if entry.id == brief.id]
     return _build_item(brief, entries)
 

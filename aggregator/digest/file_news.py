@@ -1,12 +1,12 @@
 """Compares the news in a file with a digest, if no checksum proves that the file was rendered from it."""
 
 import html
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from typing import Any
 
 from aggregator.digest.corrections import list_shown_stories, shown_story_id
-from aggregator.digest.edition import Edition
+from aggregator.digest.edition import Clip, Edition
 from aggregator.digest.file_sources import FileSource
 from aggregator.digest.files import find_linked_urls
 from aggregator.digest.render import render
@@ -60,12 +60,34 @@ class FileNews:
                 is_printed = any(normalise_url(shown.url) in printed_links for shown in list_shown_stories(item))
                 if is_printed and not self._keeps(item):
                     count += 1
-        return count
+        return count + len(self._find_missing_clips(source.edition, printed_links))
 
-    def narrow(self, edition: Edition) -> Edition:
-        """Return the edition without the news that the file lacks."""
+    def narrow(self, source: FileSource) -> Edition:
+        """Return the edition of a source without the news that the file lacks."""
+        edition = source.edition
         lists: dict[str, Any] = {name: tuple(filter(self._keeps, getattr(edition, name))) for name in _LISTS_OF_NEWS}
-        return replace(edition, **lists)
+        missing_ids = self._find_missing_clips(edition, list_printed_links(source))
+        return _without_clips(replace(edition, **lists), missing_ids)
+
+    def _find_missing_clips(self, edition: Edition, printed_links: Collection[str]) -> set[str]:
+        """Return the ids of the clips that would be printed, and that the file lacks.
+
+        If it lacks all those of a person, it may be another query's, so their counted ones are missing too.
+        """
+        missing_ids: set[str] = set()
+        for line in edition.roster:
+            printed = [clip for clip in line.all_clips if clip.url and normalise_url(clip.url) in printed_links]
+            missing = [clip for clip in printed if not self._keeps_clip(clip)]
+            has_none = bool(missing) and missing == printed
+            missing_ids.update(clip.id for clip in missing)
+            missing_ids.update(clip.id for clip in line.all_clips if has_none and not self._keeps_clip(clip))
+        return missing_ids
+
+    def _keeps_clip(self, clip: Clip) -> bool:
+        """Return whether the file has this very story, or lacks it only because of a correction or a takedown."""
+        if not clip.url or normalise_url(clip.url) in self.links:
+            return True
+        return any(_is_left_out(story) or story.id in self._returning_ids for story in self._load([clip.id]))
 
     def _keeps(self, item: Any) -> bool:
         if self.shares_news(item):
@@ -89,6 +111,28 @@ def list_printed_links(source: FileSource) -> set[str]:
 def extract_letters(text: str) -> str:
     """Return the letters and digits of a text, which are the same in every format. Atom escapes HTML twice."""
     return comparison_key(sanitize(html.unescape(html.unescape(text))))
+
+
+def _without_clips(edition: Edition, ids: Collection[str]) -> Edition:
+    """Return the edition without these stories, and without the people who have no other."""
+
+    def keep(clips: Iterable[Clip]) -> tuple[Clip, ...]:
+        return tuple(clip for clip in clips if clip.id not in ids)
+
+    if not ids:
+        return edition
+    roster = []
+    for line in edition.roster:
+        kept = replace(line, clips=keep(line.clips or ()), overnight=keep(line.overnight), mentions=keep(line.mentions))
+        if kept.all_clips or not line.all_clips:
+            roster.append(kept)
+    return replace(
+        edition,
+        events=tuple(event for event in edition.events if event.lead.id not in ids),
+        also=tuple(brief for brief in edition.also if brief.id not in ids),
+        since_midnight=tuple(brief for brief in edition.since_midnight if brief.id not in ids),
+        roster=tuple(roster),
+    )
 
 
 def _is_left_out(story: Story) -> bool:

@@ -1,10 +1,11 @@
 """The ordered parts from which the templates and chat messages print a digest."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal
 
-from aggregator.digest.edition import BriefEvent, DigestEntry, DigestEvent, ItemUpdate
+from aggregator.config.translation import with_colon
+from aggregator.digest.edition import BriefEvent, Clip, DigestEntry, DigestEvent, ItemUpdate
 from aggregator.digest.later_headlines import LaterHeadline
 from aggregator.text.printable import comparison_key
 
@@ -32,11 +33,20 @@ class PartItem:
 
     news: None if only the namings are printed, because their event stands above as somebody else's news.
     whose: the names of the chosen people whom it is about, or whom it mentions.
+    time: when it was published, in words. retellings: the stories that are linked by the names of their outlets.
+    is_line: it stands for one story of a chosen person, and not for an event.
     """
 
     news: News | None
     whose: str = ""
     namings: tuple[Naming, ...] = ()
+    time: str = ""
+    retellings: tuple[Clip, ...] = ()
+    is_line: bool = False
+
+    @property
+    def story_id(self) -> str:
+        return lead_of(self.news).id if self.news else ""
 
     @property
     def has_summary(self) -> bool:
@@ -54,25 +64,42 @@ class PartItem:
 
 @dataclass(frozen=True, slots=True)
 class DigestPart:
-    """A heading, its items, and a sentence that counts what they leave out. id: that of its element in HTML."""
+    """A heading, its items, and a sentence that counts what they leave out.
+
+    heading: empty if the part continues the one above. id: that of its element in HTML.
+    subheading: whose part it is, if several share a heading. path: that of the web page with what the note counts.
+    """
 
     kind: PartKind
     heading: str = ""
     items: tuple[PartItem, ...] = ()
     note: str = ""
     id: str = ""
+    subheading: str = ""
+    path: str = ""
+
+    @property
+    def whose(self) -> str:
+        """Return the name of the person whose part it is, or an empty string."""
+        return self.heading if self.kind == "person" else self.subheading
+
+    @property
+    def named_note(self) -> str:
+        """Return the note as it reads without the headings."""
+        return f"{with_colon(self.whose)} {self.note}" if self.whose else self.note
 
 
 @dataclass(frozen=True, slots=True)
 class Arrangement:
     """What the templates show of an edition, in the current language. Its corrections and removals follow the parts.
 
-    size: how much the digest has, such as "7 events". It is empty if it has nothing.
+    size: how much the digest has, such as "7 events". It is empty if it has nothing. minutes: its reading time.
     closing: the sentences with the names of those who have no item.
     """
 
     parts: tuple[DigestPart, ...]
     size: str
+    minutes: int
     closing: tuple[str, ...] = ()
 
     def parts_of(self, *kinds: PartKind) -> list[DigestPart]:
@@ -82,6 +109,21 @@ class Arrangement:
     def items_of(self, *kinds: PartKind) -> list[PartItem]:
         """Return the items of `parts_of`, for a format without headings."""
         return [item for part in self.parts_of(*kinds) for item in part.items]
+
+    def stories_of(self, *kinds: PartKind) -> list[PartItem]:
+        """Return `items_of` with each story once, for a feed. A story of several people has all their names."""
+        groups: dict[str | int, list[PartItem]] = {}
+        for position, item in enumerate(self.items_of(*kinds)):
+            may_recur = item.story_id and (item.is_line or item.whose)
+            groups.setdefault(item.story_id if may_recur else position, []).append(item)
+        return list(map(_merge_items, groups.values()))
+
+
+def _merge_items(items: Sequence[PartItem]) -> PartItem:
+    names = list(dict.fromkeys(item.whose for item in items if item.whose))
+    namings = distinct_namings(naming for item in items for naming in item.namings)
+    retellings = {clip.id: clip for item in items for clip in item.retellings}
+    return replace(items[0], whose=join_names(names), namings=namings, retellings=tuple(retellings.values()))
 
 
 def drop_empty(parts: Iterable[DigestPart]) -> tuple[DigestPart, ...]:

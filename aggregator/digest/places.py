@@ -1,14 +1,17 @@
-"""Gives each chosen person a place in a digest: their first event, or else the story that mentions them most."""
+"""Gives each chosen person a place in `also` or `mentions`: their first event, or else their best mention.
+
+Programs read these lists. What readers see comes from the clips.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from aggregator.digest.briefs import build_brief
-from aggregator.digest.chosen import Appearance, ChosenPerson
+from aggregator.digest.chosen import Appearance, ChosenPerson, DayAppearances
 from aggregator.digest.edition import BriefEvent, Edition
 from aggregator.digest.events import EventSelection, load_denials
-from aggregator.digest.roster import DayAppearances, has_words, list_headlines
+from aggregator.digest.roster import has_words, list_headlines
 from aggregator.digest.selection import DayStories
 from aggregator.digest.suitability import keep_suitable
 from aggregator.index.base import Index

@@ -1,41 +1,21 @@
 """Builds the roster of a digest for chosen people: whose each item is, and the sentence that shows why."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from typing import Self
 from zoneinfo import ZoneInfo
 
-from aggregator.digest.chosen import Appearance, ChosenPerson, find_appearances, match_chosen
+from aggregator.digest.chosen import Appearance, ChosenPerson, DayAppearances, match_chosen
 from aggregator.digest.edition import DigestEntry, Edition, RosterLine
 from aggregator.digest.sections import build_entry, display_title
 from aggregator.digest.selection import period_query
 from aggregator.index.base import Index, Search
-from aggregator.model import Story
 from aggregator.query.nodes import Node, all_of
 from aggregator.search.appearances import naming_sentence
 from aggregator.search.sites import add_stored_publishers
 
 ONE_DAY = timedelta(days=1)
-
-
-@dataclass(frozen=True, slots=True)
-class DayAppearances:
-    """The appearances of the chosen people in some stories."""
-
-    by_person: Mapping[ChosenPerson, Sequence[Appearance]]
-
-    @classmethod
-    def find(cls, stories: Iterable[Story], people: Collection[ChosenPerson]) -> Self:
-        by_person: dict[ChosenPerson, list[Appearance]] = defaultdict(list)
-        for story in stories:
-            for appearance in find_appearances(story, people):
-                by_person[appearance.person].append(appearance)
-        return cls(dict(by_person))
-
-    def of_person(self, person: ChosenPerson) -> Sequence[Appearance]:
-        return self.by_person.get(person, ())
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,6 +89,7 @@ def correct_roster(index: Index, original: Edition, corrected: Edition, get_scop
     if not original.roster:
         return corrected
     headlines = [*list_headlines(original), *_list_overnight(original), *_list_entry_stories(original)]
+    headlines += [ShownStoryIds(clip.id, clip.event) for line in original.roster for clip in line.all_clips]
     stories = index.get([headline.story for headline in headlines])
     events = {headline.event for headline, story in zip(headlines, stories, strict=True) if story and story.corrections}
     if not events:

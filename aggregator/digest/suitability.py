@@ -21,7 +21,7 @@ def keep_suitable(
         events = _keep_about([_tag_event(event, people) for event in events], people)
     readable, foreign = [], []
     for event in events:
-        if not reader.include_rumours and _has_only_unnamed_sources(event.stories):
+        if not reader.include_rumours and is_rumour(event.stories):
             continue
         if all(is_foreign(story, language) for story in event.stories):
             foreign.append(replace(event, weight=0))
@@ -44,6 +44,7 @@ def _keep_about(events: Sequence[WeightedEvent], people: Collection[str]) -> lis
     return list(by_id.values())
 
 
-def _has_only_unnamed_sources(stories: Sequence[Story]) -> bool:
+def is_rumour(stories: Sequence[Story]) -> bool:
+    """Return whether these stories of one event rest only on unnamed sources, as far as they have labels."""
     labels = {story.evidence.label for story in stories if story.evidence}
     return bool(labels) and labels <= {"unnamed_source", "reportedly"}

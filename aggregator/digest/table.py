@@ -1,13 +1,16 @@
 """Renders a digest as CSV, with one row for each headline that its readers see."""
 
 import csv
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
 from datetime import UTC
 from io import StringIO
 
 from aggregator.digest.changes import StoryChange
+from aggregator.digest.chosen import NAME_ONLY
 from aggregator.digest.edition import (
     BriefEvent,
+    Clip,
     DigestEntry,
     DigestEvent,
     Edition,
@@ -24,6 +27,7 @@ COLUMNS = (
     "day", "part", "title", "url", "outlet", "published", "people", "summary", "summary_outlet", "summary_url",
     "quote", "quote_url", "updates", "later", "editor_note", "digest_note", "story", "event",
 )  # fmt: skip
+PERSON_COLUMNS = ("person", "role", "time")  # follow these in a digest that has every story of its people
 
 Row = dict[str, str]  # by column; a missing cell is empty
 
@@ -32,7 +36,8 @@ def render_csv(edition: Edition) -> str:
     """Return the header and the rows. No cell has a control character, or runs as a formula in a spreadsheet."""
     output = StringIO()
     # A takedown looks for URLs in the file. They may contain commas, so only a quotation mark shows where one ends.
-    writer = csv.DictWriter(output, COLUMNS, quoting=csv.QUOTE_ALL)
+    columns = COLUMNS + PERSON_COLUMNS if edition.is_complete else COLUMNS
+    writer = csv.DictWriter(output, columns, quoting=csv.QUOTE_ALL)
     writer.writeheader()
     for row in _list_rows(edition):
         cells = row | {"day": edition.day.isoformat(), "digest_note": edition.editor_note}
@@ -41,7 +46,15 @@ def render_csv(edition: Edition) -> str:
 
 
 def _list_rows(edition: Edition) -> Iterator[Row]:
-    """Yield the rows in the order in which readers see the headlines."""
+    rows = _list_event_rows(edition)
+    yield from _add_clips(rows, edition) if edition.is_complete else rows
+    for change in edition.changes:
+        notice = f"{change.what}: {change.note}" if change.note else change.what
+        yield _story_row("changes", change) | {"updates": notice}
+
+
+def _list_event_rows(edition: Edition) -> Iterator[Row]:
+    """Yield the rows of the events, in their order."""
     yield from _brief_rows("since_midnight", edition.since_midnight)
     for event in edition.events:
         yield _event_row(event)
@@ -52,9 +65,41 @@ def _list_rows(edition: Edition) -> Iterator[Row]:
         for entry in section.entries:
             row = _story_row("sections", entry, section)
             yield row | {"published": _format_published(entry), "people": section.name, "event": entry.event}
-    for change in edition.changes:
-        notice = f"{change.what}: {change.note}" if change.note else change.what
-        yield _story_row("changes", change) | {"updates": notice}
+
+
+def _add_clips(event_rows: Iterable[Row], edition: Edition) -> Iterator[Row]:
+    """Yield one row for each story under each name. The row of an event stands for its story under the first name."""
+    clip_rows: dict[str, list[Row]] = defaultdict(list)  # by the id of the story
+    event_rows = list(event_rows)
+    event_story_ids = {row["story"] for row in event_rows}
+    for part, name, clip in _list_clips(edition, event_story_ids):
+        clip_rows[clip.id].append(_clip_row(part, name, clip))
+    for row in event_rows:
+        rows_of_story = clip_rows[row["story"]]
+        own_row = rows_of_story.pop(0) if rows_of_story else {}
+        yield own_row | {column: text for column, text in row.items() if text}
+    for rows in clip_rows.values():
+        yield from rows
+
+
+def _list_clips(edition: Edition, event_story_ids: Collection[str]) -> Iterator[tuple[str, str, Clip]]:
+    """Yield the part, the person's name and the clip: all own stories, and then the mentions that have a row."""
+    for line in edition.roster:
+        yield from (("overnight", line.person.name, clip) for clip in line.overnight)
+        yield from (("clips", line.person.name, clip) for clip in line.clips or ())
+    for line in edition.roster:
+        listed_ids = {*event_story_ids, *(clip.id for clip in line.shown_mentions)}
+        yield from (("mentions", line.person.name, clip) for clip in line.mentions if clip.id in listed_ids)
+
+
+def _clip_row(part: str, name: str, clip: Clip) -> Row:
+    row = _story_row(part, clip, clip) | _quote_cells(clip.quote, clip.title)
+    row |= {"published": _format_published(clip), "event": clip.event}
+    if clip.published:
+        row["time"] = f"{clip.published:%Y-%m-%d}" if clip.is_day else f"{clip.published:%Y-%m-%d %H:%M}"
+    if clip.url:  # a placeholder must not tell whom its story was about
+        row |= {"person": "" if clip.role == NAME_ONLY else name, "role": clip.role}
+    return row
 
 
 def _event_row(event: DigestEvent) -> Row:
@@ -85,7 +130,7 @@ def _related_rows(event: DigestEvent | BriefEvent) -> Iterator[Row]:
 def _story_row(
     part: str,
     story: DigestEntry | BriefEvent | StoryLink | StoryChange,
-    item: DigestEvent | BriefEvent | Section | None = None,
+    item: DigestEvent | BriefEvent | Section | Clip | None = None,
 ) -> Row:
     """Return the cells that every row has. item: the part of the digest that shows the story."""
     updates = updates_of(item, story.id) if item else []

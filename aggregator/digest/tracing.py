@@ -129,7 +129,7 @@ class DigestFolder:
             return best
         edition = best.source.edition
         if news.count_missing(best.source):
-            edition = news.narrow(edition)
+            edition = news.narrow(best.source)
         edition = replace(edition, watch_title=read_title(text, best.source))
         return replace(best, source=replace(best.source, edition=edition))
 

@@ -5,7 +5,7 @@ mentioned  of the people who were only mentioned, those with a link to a story t
 whose      of the items (linked headlines), those with the name of one of their people in their text or heading
 none       of the people without a story, those in a paragraph that says "no story"
 false      people who stand there although a story of that day names them
-twice      items whose event is already an item of the same digest
+twice      items whose story is already an item under the same name
 words      per digest, without URLs
 """
 
@@ -19,8 +19,9 @@ from typing import Any
 from aggregator.people.spelling.fold import key
 
 SHARES = ("own", "mentioned", "whose", "none")
-_LINK = re.compile(r"\[(?P<text>(?:\\.|[^\]\\])*)\]\((?P<url>[^)\s]+)\)")
+LINK = re.compile(r"\[(?P<text>(?:\\.|[^\]\\])*)\]\((?P<url>[^)\s]+)\)")
 _BLOCK_END = re.compile(r"\n\s*\n|\n(?=\s*[-#] )")
+_LABEL = re.compile(r"\s*- \*\*[^*]+:\*\*")  # the names before a mention
 _NO_STORY = re.compile(r"\bno story\b", re.IGNORECASE)
 
 Row = Mapping[str, Any]  # a story as `export` has it
@@ -48,23 +49,24 @@ class DigestScorer:
         """Score a digest. names: of its people, by id. of_day: the stories of its day, among all `stories`."""
         self.words.append(len(_without_urls(digest).split()))
         items, no_story_text = _parse(digest, {story["url"]: story for story in stories})
-        links = {link["url"] for link in _LINK.finditer(digest)}
+        links = {link["url"] for link in LINK.finditer(digest)}
         for id, name in names.items():
             naming = [story for story in of_day if id in list_roles(story) and not story["promotion"]]
             own = [story for story in naming if list_roles(story)[id] == "about"]
             if not naming:
-                self._count("none", _has_words(no_story_text, name), name)
+                self._count("none", has_words(no_story_text, name), name)
                 continue
             self._count("own" if own else "mentioned", any(story["url"] in links for story in own or naming), name)
-            self._count("false", not _has_words(no_story_text, name), name)
-        events = set()
+            self._count("false", not has_words(no_story_text, name), name)
+        seen = set()
         for item in items:
             people = [name for id, name in names.items() if id in list_roles(item.story)]
-            is_named = any(_has_name(item.text, name) or _has_words(item.heading, name) for name in people)
+            is_named = any(_has_name(item.text, name) or has_words(item.heading, name) for name in people)
             self._count("whose", is_named, item.story["title"])
-            event = item.story["cluster"] or item.story["id"]
-            self._count("twice", event not in events, item.story["title"])
-            events.add(event)
+            label = _LABEL.match(item.text)
+            place = (item.heading, label[0] if label else "", item.story["id"])
+            self._count("twice", place not in seen, item.story["title"])
+            seen.add(place)
 
     def _count(self, check: str, is_right: bool, subject: str) -> None:
         self.tried[check] += 1
@@ -84,7 +86,7 @@ def _parse(digest: str, by_url: Mapping[str, Row]) -> tuple[list[ScoredItem], st
     item = None
     for block in _BLOCK_END.split(digest):
         text = _without_urls(block)
-        if text.lstrip().startswith("## "):
+        if text.lstrip().startswith("##"):
             heading, item = text, None
         if story := _find_headline(block, by_url):
             item = ScoredItem(story, text, heading)
@@ -98,7 +100,7 @@ def _parse(digest: str, by_url: Mapping[str, Row]) -> tuple[list[ScoredItem], st
 
 
 def _find_headline(block: str, by_url: Mapping[str, Row]) -> Row | None:
-    for link in _LINK.finditer(block):
+    for link in LINK.finditer(block):
         story = by_url.get(link["url"])
         if story and _fold(link["text"]) == _fold(story["title"]):
             return story
@@ -106,17 +108,18 @@ def _find_headline(block: str, by_url: Mapping[str, Row]) -> Row | None:
 
 
 def _without_urls(markdown: str) -> str:
-    return _LINK.sub(r"\g<text>", markdown)
+    return LINK.sub(r"\g<text>", markdown)
 
 
 def _has_name(text: str, name: str) -> bool:
     """Return whether a text has a name, or its first or last word."""
     words = _fold(name).split()
     parts = [word for word in (words[0], words[-1]) if len(word) > 2 and word != "the"]
-    return any(_has_words(text, part) for part in (name, *parts))
+    return any(has_words(text, part) for part in (name, *parts))
 
 
-def _has_words(text: str, words: str) -> bool:
+def has_words(text: str, words: str) -> bool:
+    """Return whether some Markdown has these words in a row, in any case."""
     return f" {_fold(words)} " in f" {_fold(text)} "
 
 

@@ -1,7 +1,6 @@
 """A digest for chosen people says what was written about each of them."""
 
 import json
-from contextlib import closing
 from dataclasses import replace
 
 import pytest
@@ -10,11 +9,22 @@ from lxml import etree
 from aggregator.digest import FORMATS, StoredDigest, render
 from aggregator.digest.picture import fetch_lead_picture
 from aggregator.digest.placeholder import PLACEHOLDER
-from aggregator.index import open_index
 from aggregator.model import Notice, TaggedPerson
 from aggregator.watch.digests import digest_message
-from tests.support.backends import temporary_index
-from tests.support.clients import FRIDAY, NEW, QUIET, SMALL, STAR, STRANGER, Agency, any_of_names, make_news, under
+from tests.support.clients import (
+    FRIDAY,
+    NEW,
+    QUIET,
+    SMALL,
+    STAR,
+    STRANGER,
+    THINGS,
+    Agency,
+    any_of_names,
+    make_news,
+    on_both_indexes,
+    under,
+)
 from tests.support.digests import with_evidence
 from tests.support.durations import DAY, HOUR
 from tests.support.editions import xpath
@@ -22,27 +32,14 @@ from tests.support.newsroom import NOON
 from tests.support.overnight import NIGHT
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
-on_both_indexes = pytest.mark.parametrize(
-    "agency", ["embedded", pytest.param("elasticsearch", marks=pytest.mark.elasticsearch)], indirect=True
-)
 MENTIONED = "Mentioned in other stories"
-LEFT_OUT = "Only in stories that were left out or already reported: "
-NO_STORY = "This watch found no story about: "
+LEFT_OUT = "Only in stories that were left out: "
+NO_STORY = "No story was found about: "
+TOP_LIST = 12  # a value of DIGEST_EVENTS
 BELL = f"Its bell was a present from {QUIET}."
 FERRY = make_news("ferry", f"{STAR} buys a ferry")
 JURY = make_news("jury", f"{STRANGER} leads the jury", BELL)
 HORSE = make_news("horse", "Prize winner falls off a horse", f"{SMALL} broke a wrist.", about=SMALL)
-THINGS = (
-    "vineyard", "glider", "stamp", "clog", "umbrella", "llama", "turnip", "clock", "perfume", "walnut", "scarf",
-    "pumpkin", "teapot", "tram", "bee",
-)  # fmt: skip
-
-
-@pytest.fixture
-def agency(request, tmp_path):
-    request.param = getattr(request, "param", "embedded")
-    with temporary_index(request, tmp_path) as address, closing(open_index(address)) as index:
-        yield Agency(index, tmp_path)
 
 
 def add_busy_day(agency, name=STAR, sentence=""):
@@ -81,7 +78,7 @@ def test_a_top_list_gets_no_places_and_names_who_is_left_out(agency):
     agency.add(HORSE, JURY)
     agency.settings["digest_events"] = 3
     assert len(list_headline_ids(agency.digest())) == 3
-    assert agency.read().endswith(f"{LEFT_OUT}{QUIET}, {SMALL}.\n")
+    assert agency.read().endswith(f"Only in stories that were left out or already reported: {QUIET}, {SMALL}.\n")
 
 
 @on_both_indexes
@@ -93,14 +90,14 @@ def test_an_item_quotes_the_sentence_with_the_name_unless_its_headline_has_it(ag
 
 
 @on_both_indexes
-def test_a_mention_stands_apart_and_stays_out_of_the_lists_for_programs(agency):
+def test_a_mention_stands_apart_and_stays_out_of_the_events(agency):
     agency.add(FERRY, JURY)
     agency.choose(STAR, QUIET)
     mentions = under(MENTIONED, agency.read())
     assert f"**{QUIET}:** [{JURY.title}]" in mentions
     assert BELL in mentions
     assert list_headline_ids(agency.digest()) == [FERRY.id]
-    assert JURY.url not in agency.read("csv")
+    assert f'"mentions","{JURY.title}"' in agency.read("csv")
 
 
 def test_a_watch_keeps_its_mentions_among_its_events(agency):
@@ -133,10 +130,12 @@ def test_a_further_mention_has_its_denial_and_counts_as_reported(agency):
     assert StoredDigest(agency.digest(), (JURY.id,)).reported_ids[JURY.id] == "shown"
 
 
-def test_a_mention_in_another_clients_news_repeats_no_headline_but_has_its_retraction(agency):
+@pytest.mark.parametrize(("max_events", "headlines"), [(TOP_LIST, 1), (13, 2)])
+def test_a_mention_in_another_clients_news_has_its_retraction(agency, max_events, headlines):
+    agency.settings["digest_events"] = max_events
     story = make_news("ferry", FERRY.title, BELL)
     agency.add(story)
-    assert agency.read().count(FERRY.title) == 1
+    assert agency.read().count(FERRY.title) == headlines
     assert BELL in under(MENTIONED, agency.read())
     agency.add(replace(story, notices=(Notice("retraction", "We have retracted this story."),)))
     assert "Retracted by its outlet" in under(MENTIONED, agency.read())
@@ -152,17 +151,19 @@ def test_news_is_not_old_because_a_mention_of_its_event_was_sent(agency):
 
 
 @on_both_indexes
-def test_several_people_are_arranged_by_person_and_an_event_of_two_appears_once(agency):
+def test_a_top_list_is_arranged_by_person_and_an_event_of_two_appears_once(agency):
+    agency.settings["digest_events"] = TOP_LIST
     duet = make_news("duet", f"{STAR} and {SMALL} sing a duet")
     agency.add(duet, FERRY)
     text = agency.read()
     assert duet.url in under(f"{SMALL}, {STAR}", text)
     assert text.count(duet.title) == 1
     assert FERRY.url in under(STAR, text)
-    assert text.endswith(f"\n{NO_STORY}{QUIET}.\n")
+    assert text.endswith(f"\nThis watch found no story about: {QUIET}.\n")
 
 
-def test_a_shared_event_quotes_the_headline_that_names_the_other_person(agency):
+def test_a_shared_event_of_a_top_list_quotes_the_headline_that_names_the_other_person(agency):
+    agency.settings["digest_events"] = TOP_LIST
     other = make_news("pier", f"{SMALL} sells a ferry")
     agency.add_event(FERRY, other)
     shared = under(f"{SMALL}, {STAR}", agency.read())
@@ -170,16 +171,24 @@ def test_a_shared_event_quotes_the_headline_that_names_the_other_person(agency):
     assert other.title in shared
 
 
-def test_one_person_gets_no_heading_and_no_closing_line(agency):
+def test_the_top_list_of_one_person_gets_no_heading_and_no_closing_line(agency):
+    agency.settings["digest_events"] = TOP_LIST
     agency.add(FERRY)
     agency.ask(any_of_names(STAR))
     assert "## " not in agency.read()
 
 
 @on_both_indexes
-@pytest.mark.parametrize("fields", [{"at": NIGHT}, {"promotion": "shopping"}], ids=["since midnight", "promotion"])
-def test_nobody_is_without_a_story_if_the_query_matches_one(agency, fields):
-    agency.add(FERRY, make_news("tie", f"{SMALL} wears a tie", **fields))
+@pytest.mark.parametrize(
+    "story",
+    [
+        make_news("tie", f"{STRANGER} wears a tie", f"It is a gift from {SMALL}.", at=NIGHT),
+        make_news("tie", f"{SMALL} wears a tie", promotion="shopping"),
+    ],
+    ids=["mention since midnight", "promotion"],
+)
+def test_nobody_is_without_a_story_if_the_query_matches_one(agency, story):
+    agency.add(FERRY, story)
     assert agency.read().endswith(f"{LEFT_OUT}{SMALL}.\n\n{NO_STORY}{QUIET}.\n")
 
 
@@ -191,12 +200,14 @@ def test_a_story_that_arrives_before_the_stored_digest_is_sent_counts(agency):
     assert {line["person"]["name"] for line in sent["roster"] if line["has_stories"]} == {STAR, SMALL}
 
 
-def test_somebody_whose_news_was_already_reported_is_named_as_such(agency):
+def test_a_retelling_of_an_earlier_digest_is_a_line_and_no_event(agency):
     first = make_news("tie", f"{SMALL} wears a tie", at=NOON - DAY)
     agency.add(first, FERRY)
     agency.digest(FRIDAY - DAY)
-    agency.add_event(first, make_news("tie2", f"{SMALL} wears a tie", at=NOON - 11 * HOUR))
-    assert f"{LEFT_OUT}{SMALL}." in agency.read()
+    again = make_news("tie2", f"{SMALL} wears a tie", at=NOON - 11 * HOUR)
+    agency.add_event(first, again)
+    assert f"- [{again.title}]({again.url})" in under(SMALL, agency.read())
+    assert list_headline_ids(agency.digest()) == [FERRY.id]
 
 
 def test_a_group_is_one_name(agency):
@@ -205,11 +216,11 @@ def test_a_group_is_one_name(agency):
     assert agency.read().endswith(f"{NO_STORY}The Pellwrights.\n")
 
 
-def test_a_name_stands_above_no_story_that_lacks_it(agency):
+def test_an_editors_tag_counts_even_if_the_story_lacks_the_name(agency):
     tag = TaggedPerson("jory-pellinore", QUIET, "mention", 0.2)
     agency.add(FERRY, replace(JURY, body="Nobody else came.", people=(tag,), mentions=()))
-    assert JURY.url in under("Also", agency.read())
-    assert f"{LEFT_OUT}{QUIET}." in agency.read()
+    assert f"**{QUIET}:** [{JURY.title}]" in under(MENTIONED, agency.read())
+    assert LEFT_OUT not in agency.read()
 
 
 @pytest.mark.parametrize("language", ["de", "es", "fr", "it", "pt"])
@@ -219,7 +230,7 @@ def test_the_new_sentences_are_translated(agency, language):
         text = agency.read(form, language=language).lower()
         assert SMALL.lower() in text
         assert MENTIONED.lower() not in text
-        assert "found no story" not in text
+        assert "no story" not in text
 
 
 def test_the_style_of_a_projects_template_reaches_every_headline(agency):
@@ -257,10 +268,11 @@ def test_a_watch_with_only_mentions_is_sent_under_its_own_name_and_without_a_pic
     assert "<img" not in render(agency.digest(), "html", images=True)
 
 
-def test_the_subject_is_a_clients_headline_even_if_mentions_have_all_the_summaries(agency):
+def test_own_news_ranks_before_heavier_mentions_which_fill_the_rest(agency):
     add_busy_day(agency, STRANGER, BELL)
     agency.add(FERRY)
-    assert FERRY.id in [brief.id for brief in agency.digest().also]
+    assert list_headline_ids(agency.digest())[0] == FERRY.id
+    assert len(agency.digest().events) == 8
     assert agency.message().subject == FERRY.title
 
 

@@ -6,6 +6,8 @@ from datetime import date, datetime
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from aggregator.channels import Message
 from aggregator.config import Config
 from aggregator.digest import Edition, Format, file_name, render
@@ -28,6 +30,13 @@ STRANGER = "Hector Valdemere"
 FRIDAY = NOON.date()
 PEOPLE = "".join(f'[[person]]\nname = "{name}"\noccupations = ["actor"]\n' for name in (*CLIENTS, STRANGER))
 FAMILY = f'[[group]]\nname = "The Pellwrights"\nkind = "family"\nmembers = ["{QUIET}", "{NEW}"]\n'
+THINGS = (
+    "vineyard", "glider", "stamp", "clog", "umbrella", "llama", "turnip", "clock", "perfume", "walnut", "scarf",
+    "pumpkin", "teapot", "tram", "bee",
+)  # fmt: skip
+on_both_indexes = pytest.mark.parametrize(
+    "agency", ["embedded", pytest.param("elasticsearch", marks=pytest.mark.elasticsearch)], indirect=True
+)
 
 
 def make_news(site: str, title: str, sentence: str = "", at: datetime = NOON, about: str = "", **fields: Any) -> Story:
@@ -59,7 +68,9 @@ def any_of_names(*names: str, field: str = "celebrity") -> str:
 def under(heading: str, markdown: str) -> str:
     """Return the text between a heading and the next, or an empty string if there is no such heading."""
     match = re.search(
-        rf"^## {re.escape(heading)}\n(.*?)(?=^## |^Not shown|^Only in|^This \w+ found|\Z)", markdown, re.M | re.S
+        rf"^## {re.escape(heading)}\n(.*?)(?=^## |^Not shown|^Only in|^No story was|^This \w+ found|\Z)",
+        markdown,
+        re.M | re.S,
     )
     return match[1] if match else ""
 

@@ -1,0 +1,51 @@
+"""Finds the stories that add nothing to another's headline, so that the linked name of their outlet is enough.
+
+Being in the same event doesn't show that: a libel case and a photo can be one event.
+"""
+
+from collections.abc import Collection, Iterable, Sequence
+from zoneinfo import ZoneInfo
+
+from aggregator.digest.outlets import outlet_name
+from aggregator.happenings.news import title_mentions
+from aggregator.model import Story
+from aggregator.ranking.developments import is_denial, is_reversal
+from aggregator.ranking.headline import topic_words
+from aggregator.text.printable import comparison_key
+
+MAX_NEW_SHARE = 0.5  # a retelling's headline has a smaller share of new words, apart from names
+
+
+def group_retellings(stories: Iterable[Story], essential_ids: Collection[str], zone: ZoneInfo) -> list[list[Story]]:
+    """Return the stories of one event in groups, in their order. All stories of a group retell its first.
+
+    essential_ids: the stories that must be printed, so they can't stand behind one that may only be counted.
+    """
+    groups: list[list[Story]] = []
+    for story in stories:
+        candidates = (group for group in groups if group[0].id in essential_ids or story.id not in essential_ids)
+        if group := next((group for group in candidates if _retells(story, group, zone)), None):
+            group.append(story)
+        else:
+            groups.append([story])
+    return groups
+
+
+def _retells(story: Story, group: Sequence[Story], zone: ZoneInfo) -> bool:
+    first = group[0]
+    if story.local_time(zone).date() != first.local_time(zone).date() or is_denial(story) != is_denial(first):
+        return False
+    if comparison_key(story.title) == comparison_key(first.title):
+        return True
+    if outlet_name(story) in map(outlet_name, group):  # an outlet changes its headline when it has more to say
+        return False
+    if is_reversal(story.title) != is_reversal(first.title) or not set(story.happenings) <= set(first.happenings):
+        return False
+    if not _list_headline_people(story) <= _list_headline_people(first):
+        return False
+    words = topic_words(story)
+    return len(words - topic_words(first)) < MAX_NEW_SHARE * len(words)
+
+
+def _list_headline_people(story: Story) -> set[str]:
+    return {mention.person for mention in title_mentions(story)}
