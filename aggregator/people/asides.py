@@ -1,9 +1,10 @@
 """Finds the parts of a body that don't belong to the story: teasers, captions, picture credits and author notes."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import dataclass
 
+from aggregator.people.name_lists import find_list_lines
 from aggregator.people.spelling.fold import fold_story_text
 from aggregator.people.spelling.language import Rules
 from aggregator.text.boilerplate import END_OF_STORY, TEASER_LINK
@@ -37,13 +38,15 @@ class Aside:
 def find_asides(body: str, rules: Rules) -> tuple[Aside, ...]:
     """Return the parts of a body in which names don't count. They are in text order and don't overlap."""
     lines = [match for match in _LINE.finditer(body) if not match[0].isspace()]
-    story_line_count = _count_story_lines(lines)
+    list_lines = frozenset(find_list_lines(body))
+    story_line_count = _count_story_lines(lines, list_lines)
     body_words, lowercase_body = fold_story_text(body).vocabulary, body.lower()
     credit_words = [word for word in rules.CREDIT_WORDS if word.lstrip("([") in body_words and word in lowercase_body]
     asides: list[Aside] = []
     for index, line in enumerate(lines[:story_line_count]):
         credits = tuple(_find_credits(line, credit_words, rules)) if credit_words else ()
-        if kind := _classify_line(line[0], index, story_line_count - index - 1, rules):
+        lines_after = story_line_count - index - 1
+        if kind := _classify_line(line[0], index, lines_after, rules, is_in_list=line.span() in list_lines):
             asides.append(Aside(line.start(), line.end(), kind))
         elif credits and _is_caption(line[0], rules):
             asides.append(Aside(line.start(), line.end(), "a caption"))
@@ -59,7 +62,7 @@ def picture_credits(text: str, rules: Rules) -> tuple[Aside, ...]:
     return tuple(credit for line in _LINE.finditer(text) for credit in _find_credits(line, rules.CREDIT_WORDS, rules))
 
 
-def _classify_line(line: str, lines_before: int, lines_after: int, rules: Rules) -> str | None:
+def _classify_line(line: str, lines_before: int, lines_after: int, rules: Rules, *, is_in_list: bool) -> str | None:
     """Return the kind of aside if the whole line is a teaser or is about the author."""
     if len(line) > MAX_ASIDE_LINE_CHARS:
         return None
@@ -67,6 +70,8 @@ def _classify_line(line: str, lines_before: int, lines_after: int, rules: Rules)
     is_short = word_count <= MAX_TEASER_WORDS
     if is_short and (rules.TEASER.match(line) or TEASER_LINK.match(line)):
         return "a teaser"
+    if is_in_list:
+        return None
     if lines_before and word_count >= MIN_HEADLINE_WORDS and not _LIST_MARKER.match(line) and _is_headline(line, rules):
         return "a teaser"
     if not is_short:
@@ -103,7 +108,7 @@ def _find_credits(line: re.Match[str], credit_words: Iterable[str], rules: Rules
         yield Aside(line.start() + match.start(), line.start() + match.end(), "a picture credit")
 
 
-def _count_story_lines(lines: list[re.Match[str]]) -> int:
+def _count_story_lines(lines: list[re.Match[str]], list_lines: Container[tuple[int, int]]) -> int:
     """Count the lines before a closing label such as "Related stories", or before a trailing list of links."""
     for index, line in enumerate(lines[1:], 1):
         is_closing_label = len(line[0]) <= MAX_ASIDE_LINE_CHARS and END_OF_STORY.match(line[0].strip())
@@ -117,7 +122,11 @@ def _count_story_lines(lines: list[re.Match[str]]) -> int:
         return len(lines)
     # In a text whose paragraphs lack full stops too, their absence means nothing.
     punctuated_count = sum(_ends_with_punctuation(line[0]) for line in lines[:story_end])
-    return story_end if punctuated_count > link_count else len(lines)
+    if punctuated_count <= link_count:
+        return len(lines)
+    list_ends = (index + 1 for index in range(story_end, len(lines)) if lines[index].span() in list_lines)
+    story_end = max(list_ends, default=story_end)
+    return story_end if len(lines) - story_end > 1 else len(lines)
 
 
 def _is_mostly_prose(lines: list[re.Match[str]]) -> bool:

@@ -10,6 +10,7 @@ from urllib.parse import unquote
 from aggregator.model import Mention, Story, TaggedPerson, UnlinkedName
 from aggregator.people import cache
 from aggregator.people.gazetteer import Gazetteer, loading
+from aggregator.people.name_lists import find_list_lines
 from aggregator.people.resolution import NameResolver
 from aggregator.people.resolving.background import find_background_people
 from aggregator.people.resolving.roles import SHARE_WEIGHT, Roles, assign_roles
@@ -72,8 +73,9 @@ class Tagger:
             title, body, language, authors, labels=labels, year=year
         )
         all_mentions = (*mentions, *unknown_mentions)
-        roles = assign_roles(mentions, has_body)
-        unknown_roles = assign_roles(all_mentions, has_body) if unknown_mentions else {}
+        list_lines = find_list_lines(body)
+        roles = assign_roles(mentions, has_body, list_lines)
+        unknown_roles = assign_roles(all_mentions, has_body, list_lines) if unknown_mentions else {}
         if has_body and _is_english(title, language):
             roles = self._demote_background(roles, title, body, all_mentions)
             unknown_roles = self._demote_background(unknown_roles, title, body, all_mentions)

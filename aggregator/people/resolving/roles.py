@@ -1,7 +1,8 @@
 """Scores how much a story is about each person in it."""
 
+from bisect import bisect_right
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from aggregator.model import Mention, Role
 
@@ -14,19 +15,32 @@ BAND_RULE = "band before a member"  # the `Mention.rule` of a band that is follo
 Roles = dict[str, tuple[Role, float]]  # the role and the salience, by `Mention.person`
 
 
-def assign_roles(mentions: Iterable[Mention], has_body: bool) -> Roles:
-    """Return the role and the salience (0 to 1) of each person. In a story without a body, everyone is a subject."""
+def assign_roles(mentions: Iterable[Mention], has_body: bool, list_lines: Sequence[tuple[int, int]] = ()) -> Roles:
+    """Return the role and the salience (0 to 1) of each person. In a story without a body, everyone is a subject.
+
+    list_lines: the spans of the body's lists of people, in text order. Whoever is named only there counts as named
+    once, and somebody's many nominations don't make the others' share smaller.
+    """
     mentions = tuple(mentions)
-    body_counts = Counter(mention.person for mention in mentions if mention.field == "body")
-    max_count = max(body_counts.values(), default=0)
+    body_mentions = [mention for mention in mentions if mention.field == "body"]
+    body_counts = Counter(mention.person for mention in body_mentions)
+    prose_counts = Counter(mention.person for mention in body_mentions if not _is_in_list(mention, list_lines))
+    for person in body_counts.keys() - prose_counts.keys():
+        body_counts[person] = 1
+    max_count = max((prose_counts or body_counts).values(), default=0)
     in_title = {mention.person for mention in mentions if mention.field == "title"}
-    in_lead = {mention.person for mention in mentions if mention.field == "body" and mention.start < LEAD_CHARS}
+    in_lead = {mention.person for mention in body_mentions if mention.start < LEAD_CHARS}
     roles: Roles = {}
     for person in dict.fromkeys(mention.person for mention in mentions):
-        share = body_counts[person] / max_count if max_count else 1.0
+        share = min(1.0, body_counts[person] / max_count) if max_count else 1.0
         is_in_lead = person in in_lead or not has_body
         salience = TITLE_WEIGHT * (person in in_title) + LEAD_WEIGHT * is_in_lead + SHARE_WEIGHT * share
         is_frequent = body_counts[person] >= MIN_SUBJECT_MENTIONS and share >= MIN_SUBJECT_SHARE
         is_subject = person in in_title or (is_in_lead and is_frequent)
         roles[person] = ("about" if is_subject else "mention", round(salience, 3))
     return roles
+
+
+def _is_in_list(mention: Mention, list_lines: Sequence[tuple[int, int]]) -> bool:
+    index = bisect_right(list_lines, mention.start, key=lambda line: line[0]) - 1
+    return index >= 0 and mention.start < list_lines[index][1]
