@@ -6,7 +6,7 @@ from collections.abc import Collection
 from aggregator.model import Story
 from aggregator.people.english import APPOSITION_STOP_WORDS
 from aggregator.people.gazetteer.imports.occupations import occupation_words
-from aggregator.people.resolving.namesakes import MAX_DESCRIPTION_CHARS
+from aggregator.people.resolving.namesakes import MAX_DESCRIPTION_CHARS, find_parliament_title
 from aggregator.people.spelling.fold import key
 
 _BEFORE = re.compile(r"(?:[\w-]+ )+$")
@@ -41,4 +41,6 @@ def _find_descriptions(text: str, start: int, end: int) -> list[str]:
     leading = before[0].lower().strip() if before else ""
     following = _PLACE.sub("", key(after[1])).split() if after else []
     phrases = [" ".join(following[: count + 1]) for count in range(len(following))]
+    if title := find_parliament_title(text, start, end):
+        phrases += [key(title), "politician"]
     return [key(leading), key(re.sub(r"(?: and |-)\w+$", "", leading)), *phrases]

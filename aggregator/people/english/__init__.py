@@ -110,6 +110,12 @@ ENTERTAINERS = _LISTS.words("ENTERTAINERS")
 OTHER_TITLES = _LISTS.words("OTHER_TITLES")
 """Offices that mark a namesake when they precede an entertainer's name."""
 
+PARLIAMENT_TITLES = _LISTS.words("PARLIAMENT_TITLES")
+"""Titles of members of a parliament, which stand before or after the name. Unlike the other lists, it has capitals."""
+
+CRIME_PHRASES = _LISTS.words("CRIME_PHRASES")
+"""Words that say that somebody is suspected or guilty of a crime."""
+
 APPOSITION_STOP_WORDS = _LISTS.words("APPOSITION_STOP_WORDS")
 """Words that end an apposition before it names an occupation."""
 

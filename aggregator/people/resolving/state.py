@@ -178,11 +178,14 @@ class StoryState:
         return len(self.words) >= MIN_FULL_STORY_WORDS and not self.rules.SHOWBIZ_WORDS & self.words
 
     @cached_property
+    def happenings(self) -> tuple[str, ...]:
+        """The topics of the headline. Only English headlines are recognised."""
+        return detect_happenings(self.passages[0].text.original) if self.rules.LANGUAGE == "en" else ()
+
+    @cached_property
     def is_grave(self) -> bool:
-        """Whether the headline is about a death, a crime or a court case. Only English headlines are recognised."""
-        if self.rules.LANGUAGE != "en":
-            return False
-        return not _GRAVE_HAPPENINGS.isdisjoint(detect_happenings(self.passages[0].text.original))
+        """Whether the headline is about a death, a crime or a court case."""
+        return not _GRAVE_HAPPENINGS.isdisjoint(self.happenings)
 
     def is_mention(self, passage: StoryPassage, word: NameHit) -> bool:
         """Whether the word begins or ends a mention."""

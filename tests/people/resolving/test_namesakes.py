@@ -1,6 +1,7 @@
 """Other people who share a known person's name."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 import pytest
 
@@ -69,3 +70,69 @@ def test_an_office_introduces_a_politician(office: str) -> None:
     assert [person.id for person in tagger.tag("", f"Petra Quillonberg, {office}, spoke.").people] == [
         "petra-quillonberg"
     ]
+
+
+def is_tagged(title: str, body: str, occupations: tuple[str, ...] = (), source: str = "people.toml, person 1") -> bool:
+    """Whether Odalys Merrowick, who stands in the texts as NAME, is tagged."""
+    entry = replace(make_entry("Odalys Merrowick", occupations=occupations), source=source)
+    tagger = Tagger(Gazetteer.of([entry, make_entry("Caspar Wendle")]))
+    tagging = tagger.tag(title.replace("NAME", entry.person.name), body.replace("NAME", entry.person.name), "en")
+    return entry.person.id in {person.id for person in tagging.people}
+
+
+@pytest.mark.parametrize(
+    ("title", "body"),
+    [
+        ("A new bridge opens", "It was drawn by architect NAME."),
+        ("Architect NAME dies at 60", "Merrowick was hit by a van, whose driver was arrested."),
+        ("Architect NAME sues convicted builder", "She wants her money back."),
+        ("Architect NAME wins her case in court", "The judge agreed with her."),
+        ("Man jailed for stalking architect NAME", "He had followed Merrowick for years."),
+        ("Architect NAME arrested", "She was at a protest with Caspar Wendle."),
+        ("Architect NAME arrested", "The singer's partner was at a protest."),
+    ],
+)
+def test_somebody_who_is_listed_by_name_alone_keeps_the_news_that_gives_a_job(title: str, body: str) -> None:
+    assert is_tagged(title, body)
+
+
+@pytest.mark.parametrize(
+    ("title", "body"),
+    [
+        ("Plumber jailed for fraud", "Plumber NAME, 54, took deposits for boilers that never came."),
+        ("Pensioners lose their savings", "Plumber NAME took deposits. Merrowick was convicted on Friday."),
+        ("Police arrest plumber NAME", ""),
+        ("NAME accused of theft", "Teacher NAME denies it."),
+    ],
+)
+def test_somebody_who_is_listed_by_name_alone_does_not_get_a_strangers_crime(title: str, body: str) -> None:
+    assert not is_tagged(title, body)
+
+
+@pytest.mark.parametrize(
+    "words", ["Labour MP NAME", "NAME MP", "NAME, the Labour MP for Ely,", "NAME, MP for Ely,", "Green MSP NAME"]
+)
+def test_a_member_of_parliament_is_not_a_projects_own_singer(words: str) -> None:
+    body = f"{words} wants more buses."
+    assert not is_tagged("NAME wants more buses", body, ("singer",))
+    assert is_tagged("", f"{body} The singer was elected in May.", ("singer",))
+    assert is_tagged("", body, ("singer",), source="music.csv:2")
+    assert is_tagged("", body, ("politician",))
+    assert is_tagged("", body)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "She wrote to her MP. NAME did too.",
+        "NAME, the MP's niece, came.",
+        "NAME, the niece of an MP, came.",
+        "NAME MP3s",
+    ],
+)
+def test_a_title_that_is_not_attached_to_the_name_says_nothing(text: str) -> None:
+    assert is_tagged("", text, ("singer",))
+
+
+def test_a_touchdown_is_no_title() -> None:
+    assert is_tagged("Late NAME TD wins the game", "", ("athlete",))

@@ -214,6 +214,19 @@ def test_the_new_tags_are_searchable_when_the_job_ends(upgraded_index: Index, co
     assert list_tagged_ids(upgraded_index, "odalys-merrowick") == [UNTAGGED.id]
 
 
+def test_a_new_version_gives_back_the_story_that_had_a_persons_own_job(
+    index: Index, empty_config: Config, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    Journal(empty_config.people_file).write(Add("Juno Brackwater"))
+    run_queue(index, empty_config)
+    story = make_full_story("job", title="Architect Juno Brackwater dies at 60", body="", people=())
+    index.put([story])
+    index.refresh()
+    monkeypatch.setattr(retag_queue, "__version__", "99.0.0")
+    run_queue(index, empty_config)
+    assert list_tagged_ids(index, "juno-brackwater") == [story.id]
+
+
 def test_a_new_version_tags_all_stories_again_once(
     index: Index, config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
