@@ -177,3 +177,26 @@ def test_an_import_without_a_file_or_a_name_column_is_an_error(run: CliRunner, d
     assert result.returncode == 1
     assert result.stderr.count("\n") == 1
     assert "column 'name' is missing" in result.stderr
+
+
+def test_the_main_name_with_a_condition_restricts_it_and_the_bare_name_lifts_that(run: CliRunner) -> None:
+    def list_tags() -> list[str]:
+        line = json.dumps({"id": "a", "title": "Library saved", "text": "It stays open, said Wrenna Foxglove."})
+        (record,) = run("people", "tag", stdin=line.encode()).records
+        return [person["id"] for person in record["celebrities"]]
+
+    run("people", "add", "Wrenna Foxglove", "--occupation", "singer")
+    restricted = run("people", "alias", "Wrenna Foxglove", "Wrenna Foxglove {music}")
+    assert "news without such words" in restricted.stderr
+    assert "`aggregator people alias wrenna-foxglove 'Wrenna Foxglove'`" in restricted.stderr
+    assert "wrenna-foxglove" not in list_tags()
+    assert "news without such words" not in run("people", "alias", "wrenna-foxglove", "Wrenna Foxglove").stderr
+    assert list_tags() == ["wrenna-foxglove"]
+    assert "is already the main name" in run("people", "alias", "wrenna-foxglove", "Wrenna Foxglove").stderr
+
+
+def test_a_restriction_is_not_lifted_if_somebody_else_has_the_name_by_then(run: CliRunner) -> None:
+    run("people", "add", "Wrenna Foxglove")
+    run("people", "alias", "wrenna-foxglove", "Wrenna Foxglove {music}")
+    assert run("people", "add", "Wrenna Foxglove", "--id", "the-baker").returncode == 0
+    assert "is already a name of" in run("people", "alias", "wrenna-foxglove", "Wrenna Foxglove").stderr
