@@ -6,7 +6,16 @@ from datetime import date
 
 from aggregator.model import Person
 from aggregator.people.english import TOPICS
-from aggregator.people.gazetteer.entry import IN_STORY, IN_TITLE, MAX_ROSTER_MEMBERS, Alias, Entry, Group, Relationship
+from aggregator.people.gazetteer.entry import (
+    IN_CAPITALS,
+    IN_STORY,
+    IN_TITLE,
+    MAX_ROSTER_MEMBERS,
+    Alias,
+    Entry,
+    Group,
+    Relationship,
+)
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.gazetteer.rosters import list_members
@@ -67,8 +76,8 @@ def _check_aliases(aliases: tuple[Alias, ...]) -> Iterator[str]:
         for name in sorted({name for name in names if names.count(name) > 1}):
             yield f"alias {name!r} is listed twice"
     for alias in aliases:
-        for condition in sorted(alias.needs - TOPICS.keys() - LANGUAGES.keys() - {IN_TITLE, IN_STORY}):
-            choices = ", ".join([IN_STORY, IN_TITLE, *sorted(TOPICS), *sorted(LANGUAGES)])
+        for condition in sorted(alias.needs - TOPICS.keys() - LANGUAGES.keys() - {IN_TITLE, IN_STORY, IN_CAPITALS}):
+            choices = ", ".join([IN_STORY, IN_TITLE, IN_CAPITALS, *sorted(TOPICS), *sorted(LANGUAGES)])
             yield f"alias {alias.text!r} has the unknown condition {condition!r}. Use one of: {choices}"
     for alias in aliases:
         if not alias.text.isprintable():

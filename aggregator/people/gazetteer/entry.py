@@ -10,6 +10,7 @@ from aggregator.people.spelling.fold import key
 
 IN_TITLE = "title"  # condition: the alias matches in a headline without a body (see also resolving/household.py)
 IN_STORY = "story"  # condition: the alias matches if the story also names the person in another way
+IN_CAPITALS = "capitals"  # condition: the capitals show that the words are a name (see resolving/capitals.py)
 BAND = "band"  # the occupation of an entry that is a band rather than a person
 OTHER_OCCUPATION = "other"  # the occupation is unknown, or the gazetteer has no word for it
 _SHIPPED_SOURCE = re.compile(r"\w+\.csv:\d+")
@@ -36,7 +37,7 @@ class Alias:
     """One spelling of a person's name.
 
     needs: conditions, of which one must hold for the alias to match; empty if it always matches. A condition is a topic
-    in `english.TOPICS`, IN_TITLE, IN_STORY, or the language of the story ("es").
+    in `english.TOPICS`, IN_TITLE, IN_STORY, IN_CAPITALS, or the language of the story ("es").
     source: where the alias was defined, if not together with the person.
     """
 
@@ -102,6 +103,11 @@ class Entry:
     def origin(self) -> Provenance:
         """Where the entry itself comes from."""
         return FROM_LIST if _SHIPPED_SOURCE.fullmatch(self.source) else FROM_USER
+
+    @property
+    def is_own_band(self) -> bool:
+        """Whether it is a band that the project has listed or imported."""
+        return BAND in self.person.occupations and self.origin == FROM_USER
 
     def origin_of(self, fact: str) -> Provenance:
         """Where the value of a field comes from."""

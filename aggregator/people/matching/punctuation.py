@@ -5,6 +5,7 @@ from collections.abc import Collection
 
 from aggregator.people.english import FUNCTION_WORDS
 from aggregator.people.gazetteer import Gazetteer
+from aggregator.people.gazetteer.entry import Entry
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.pairs import WELL_KNOWN_FAME
 from aggregator.people.spelling.fold import Folded, key
@@ -21,6 +22,8 @@ def is_lookalike(text: Folded, hit: NameHit, person_ids: Collection[str], gazett
     if " " not in hit.name or not person_ids:
         return False
     printed = text.original_text(hit.start, hit.end)
+    if all(_lacks_ampersand(printed, gazetteer.entries[person_id]) for person_id in person_ids):
+        return True
     is_contraction = _CONTRACTION.search(printed)
     if not is_contraction and not _is_plain_english(printed):
         return False
@@ -32,6 +35,14 @@ def is_lookalike(text: Folded, hit: NameHit, person_ids: Collection[str], gazett
         return not any(map(_CONTRACTION.search, spellings))
     is_one_word = all(" " not in spelling for spelling in spellings)
     return is_one_word and all(entry.fame < WELL_KNOWN_FAME for entry in entries)
+
+
+def _lacks_ampersand(printed: str, entry: Entry) -> bool:
+    """Whether the words only fold to the name of a project's band: "Finch Marlow" is not Finch & Marlow."""
+    if not entry.is_own_band or len(printed.split()) != len(key(printed).split()):
+        return False
+    spellings = [alias.text for alias in entry.aliases if key(alias.text) == key(printed)]
+    return bool(spellings) and all(" & " in spelling for spelling in spellings) and "&" not in printed
 
 
 def _is_plain_english(printed: str) -> bool:

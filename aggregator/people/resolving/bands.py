@@ -6,7 +6,7 @@ from collections import defaultdict
 from aggregator.model import Field, Mention
 from aggregator.people.english import BAND_ROLES
 from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.gazetteer.entry import BAND
+from aggregator.people.gazetteer.entry import BAND, IN_CAPITALS
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.respelled import RESPELLED_RULE
@@ -16,6 +16,7 @@ from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import MIN_COINED_CHARS, is_dictionary_word, load_vocabulary
 
 MEMBER_RULE = "member after their band"
+NAMED_BAND_RULE = "in the name of a band"
 MAX_MEMBER_CHARS = 40
 
 _MEMBER_AFTER_BAND = re.compile(r" [Mm]embers?\b|['’]s? (?P<name>[A-Z]\w+)\b(?! [A-Z])")
@@ -44,6 +45,8 @@ def find_incidental_bands(story: StoryState, gazetteer: Gazetteer) -> frozenset[
     A band is tagged if the title names it. It is also tagged if the lead names it, or the body does more than once,
     provided that the story names none of its members in their own right. In the body, mentions that introduce such a
     person don't count: "Tarns singer Al Fenn".
+
+    A project's own band is also tagged for any mention of several words, unless the user has restricted that name.
     """
     mentions = story.mentions_with_starts()
     mentions_by_band: defaultdict[str, list[Mention]] = defaultdict(list)
@@ -56,14 +59,24 @@ def find_incidental_bands(story: StoryState, gazetteer: Gazetteer) -> frozenset[
     return frozenset(
         band_id
         for band_id, band_mentions in mentions_by_band.items()
-        if not any(_is_band_of_headline(story, mention, gazetteer, starts) for mention in band_mentions)
+        if not any(_is_own_band_in_full(mention, gazetteer) for mention in band_mentions)
+        and not any(_is_band_of_headline(story, mention, gazetteer, starts) for mention in band_mentions)
         and _is_incidental(story, band_mentions, gazetteer.members(band_id) & named_ids, starts)
     )
 
 
+def _is_own_band_in_full(mention: Mention, gazetteer: Gazetteer) -> bool:
+    """Whether it names a project's band in several words, which have no condition or only the automatic ones."""
+    band, name = gazetteer.entries[mention.person], key(mention.text)
+    if not band.is_own_band or " " not in name:
+        return False
+    conditions = (alias.needs for alias in band.aliases if key(alias.text) == name)
+    return all(not needs or IN_CAPITALS in needs for needs in conditions)
+
+
 def _may_depend_on_band(mention: Mention, gazetteer: Gazetteer) -> bool:
     """Whether a band may be the evidence for this mention, which must then not take the story from it."""
-    if mention.rule in (MEMBER_RULE, RESPELLED_RULE):
+    if mention.rule in (MEMBER_RULE, NAMED_BAND_RULE, RESPELLED_RULE):
         return True
     is_stage_name = " " not in mention.text and (mention.text.isupper() or mention.text.islower())
     return is_stage_name and bool(gazetteer.groups_of(mention.person))

@@ -4,13 +4,14 @@ import re
 from collections.abc import Collection, Iterable
 
 from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.gazetteer.entry import BAND, IN_STORY, IN_TITLE
+from aggregator.people.gazetteer.entry import BAND, IN_CAPITALS, IN_STORY, IN_TITLE
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meaning
 from aggregator.people.matching.names import surname
 from aggregator.people.matching.pairs import WELL_KNOWN_FAME
 from aggregator.people.matching.spellings import HOUSEHOLD_FAME
 from aggregator.people.resolving.bands import is_coined, precedes_member
+from aggregator.people.resolving.capitals import judge_capitals
 from aggregator.people.resolving.namesakes import follows_own_occupation
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.rejections import has_only_ordinary_words, may_be_ordinary_words
@@ -55,7 +56,17 @@ def score_meaning(
             return 1.0
     if meaning.is_acronym and _is_stage_name_in_capitals(meaning, passage, hit, story, gazetteer):
         return LINKED_SCORE
+    return _score_conditions(meaning, passage, hit, story, gazetteer)
+
+
+def _score_conditions(
+    meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
+) -> float:
+    """Score a name that the story has not identified by its capitals, its context and the occupation before it."""
     score = _score_context(meaning, passage, hit, story, gazetteer)
+    if IN_CAPITALS in meaning.needs and (is_name := judge_capitals(story, passage, hit)) is not None:
+        return max(score, 1.0) if is_name else 0.0
+    is_one_word = " " not in hit.name
     if meaning.rule == "full name" and follows_own_occupation(passage, hit, _occupations(meaning.people, gazetteer)):
         return score + OCCUPATION_SCORE
     if not score and is_one_word and meaning.fame >= HOUSEHOLD_FAME and meaning.rule == "full name":

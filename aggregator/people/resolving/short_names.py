@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from aggregator.people.gazetteer import Gazetteer
+from aggregator.people.gazetteer.entry import IN_CAPITALS, Entry
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
 from aggregator.people.matching.names import build_short_forms, plural
@@ -28,11 +29,33 @@ def tag_short_names(story: StoryState, gazetteer: Gazetteer, meanings: Meanings)
             candidates_by_form.setdefault(key(mention.text), {}).setdefault(mention.person, "nickname")
     forms_in_story = [form for form in candidates_by_form if story.words.issuperset(form.split())]
     for form in sorted(forms_in_story, key=lambda form: (-len(form), form)):
-        candidates = candidates_by_form[form]
+        candidates = _prefer_people_to_own_bands(candidates_by_form[form], gazetteer)
         for passage in story.passages:
             for hit in find_occurrences(passage, form):
-                if story.is_available(passage, hit) and not is_lookalike(passage.text, hit, candidates, gazetteer):
+                if story.is_available(passage, hit) and _may_be_short_form(passage, hit, candidates, gazetteer):
                     _resolve_short_name(story, passage, hit, candidates, meanings)
+
+
+def _prefer_people_to_own_bands(kind_by_id: dict[str, str], gazetteer: Gazetteer) -> dict[str, str]:
+    """Leave out the project's bands if a person has the same short form: "Reed" is Bo Reed, and not Fenn & Reed."""
+    people = {id: kind for id, kind in kind_by_id.items() if not gazetteer.entries[id].is_own_band}
+    return people or kind_by_id
+
+
+def _may_be_short_form(passage: StoryPassage, hit: NameHit, kind_by_id: dict[str, str], gazetteer: Gazetteer) -> bool:
+    if is_lookalike(passage.text, hit, kind_by_id, gazetteer):
+        return False
+    return not all(_is_plain_word(passage, hit, gazetteer.entries[id], kind) for id, kind in kind_by_id.items())
+
+
+def _is_plain_word(passage: StoryPassage, hit: NameHit, entry: Entry, kind: str) -> bool:
+    """Whether a word of a band's name of ordinary words is too little: "Fair Will Open" is not about Open Water.
+
+    Only the last word stands for such a band ("the Sparrows"), and not in the middle of a headline in title case.
+    """
+    if IN_CAPITALS not in entry.aliases[0].needs or kind == "nickname":
+        return False
+    return kind != "surname" or (passage.style != "sentence" and not passage.starts_sentence(hit.start))
 
 
 def find_occurrences(passage: StoryPassage, form: str) -> Iterator[NameHit]:

@@ -6,9 +6,11 @@ import pytest
 
 from aggregator.index import Search, open_index
 from aggregator.people import Tagger, load
-from aggregator.people.gazetteer.changes.operations import Reject, Retire
+from aggregator.people.gazetteer.changes.operations import Add, AddAlias, Reject, RemoveAlias, Retire
 from aggregator.people.gazetteer.check import find_problems
+from aggregator.people.gazetteer.imports.intake import import_people
 from aggregator.people.gazetteer.journal import Journal
+from aggregator.people.gazetteer.notation import format_alias, slug
 from aggregator.ranking.people import headline_describes
 from aggregator.search.lookup import match_listed_name
 from tests.support.backends import temporary_index
@@ -95,3 +97,45 @@ def test_the_journal_may_have_changes_for_the_name_of_a_band(write_band, change,
 def test_a_member_makes_no_band_of_plain_words(write_band):
     body = f"{STAR} slipped on wet paint in her kitchen, the singer said. Her concert goes ahead."
     assert list_tags(write_band("Wet Paint"), f"{STAR} Slips on Wet Paint at Home", body) == ["tamsin-orrery"]
+
+
+@pytest.mark.parametrize(
+    ("name", "printed", "is_band"),
+    [
+        ("Finch & Marlow", "Finch and Marlow", True),
+        ("Finch and Marlow", "Finch & Marlow", True),
+        ("Finch and Marlow", "Finch Marlow", False),
+        ("The Tin Sparrows", "Tin Sparrows", True),
+        ("The Finch & Marlow Trio", "Finch and Marlow Trio", True),
+        ("The Sparrows", "Sparrows", False),
+    ],
+)
+def test_the_usual_variants_of_a_name_are_the_band(write_band, name, printed, is_band):
+    tags = list_tags(write_band(name), "Live at the Lamb", f"Forty people heard {printed} play their new album.")
+    assert (slug(name) in tags) == is_band
+
+
+@pytest.mark.parametrize("change", [AddAlias("the-tin-sparrows", "Tin Sparrows"), Add("Tin Sparrows {film}")])
+def test_a_name_in_the_journal_wins_over_a_variant(write_band, change):
+    path = write_band("The Tin Sparrows")
+    Journal(path).write(change, at=NOON)
+    entries = load(path).entries.values()
+    aliases = [alias for entry in entries for alias in entry.aliases if alias.text == "Tin Sparrows"]
+    assert [alias.needs - {"film"} for alias in aliases] == [set()]
+
+
+def test_a_variant_can_be_removed(write_band):
+    path = write_band("The Tin Sparrows")
+    Journal(path).write(RemoveAlias("the-tin-sparrows", "Tin Sparrows"), at=NOON)
+    assert load(path).person("the-tin-sparrows").aliases == ()
+
+
+def test_an_imported_band_gets_the_same_conditions(write_band, tmp_path):
+    path, table = write_band("Night Shift"), tmp_path / "artists.csv"
+    table.write_text("name,other names,occupation\nOpen Water,Cold Lake,folk duo\nZorvanauts,,band\nLantern,,band\n")
+    import_people(path, table, at=NOON)
+    gazetteer = load(path)
+    aliases = (alias for id in ("open-water", "zorvanauts", "lantern") for alias in gazetteer.entries[id].aliases)
+    expected = ["Open Water {capitals, music}", "Cold Lake {capitals, music}", "Zorvanauts", "Lantern {music}"]
+    assert list(map(format_alias, aliases)) == expected
+    assert find_problems(gazetteer, NOON.date()) == ()

@@ -1,4 +1,6 @@
-"""Bands, which have entries of their own."""
+"""Shipped bands, which have entries of their own."""
+
+from dataclasses import replace
 
 import pytest
 
@@ -7,9 +9,10 @@ from aggregator.people.gazetteer.entry import Alias, Group
 from tests.support.gazetteer_entries import make_entry
 
 MEMBERS = ("al-fenn", "bo-tarn")
+BAND = make_entry("The Quarrymoors", "Quarrymoors", slug="quarrymoors", occupations=("band",), fame=2)
 GAZETTEER = Gazetteer.of(
     [
-        make_entry("The Quarrymoors", "Quarrymoors", slug="quarrymoors", occupations=("band",), fame=2),
+        replace(BAND, source="acts.csv:2"),
         make_entry("Marble", slug="marble-band", occupations=("band",), needs=frozenset({"music"})),
         make_entry("Al Fenn", occupations=("singer",)),
         make_entry("Bo Tarn", occupations=("singer",)),

@@ -1,17 +1,18 @@
 """Decides what an import adds: only data that is missing, and no name that belongs to someone else."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from enum import Enum, auto
 
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
-from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
+from aggregator.people.gazetteer.entry import BAND, OTHER_OCCUPATION, Alias
 from aggregator.people.gazetteer.imports import occupations
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
 from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
 from aggregator.people.gazetteer.imports.stage_names import AliasNeed, choose_rule
-from aggregator.people.gazetteer.notation import slug
+from aggregator.people.gazetteer.notation import format_alias, slug
+from aggregator.people.gazetteer.own_bands import add_conditions
 from aggregator.people.spelling.fold import key
 
 BIRTH_YEAR_TOLERANCE = 1  # sources may disagree by this many years
@@ -161,13 +162,16 @@ def _add_person(
     if row.sitelinks is not None and row.sitelinks < min_sitelinks:
         report.skip(row.name, SkipReason.LITTLE_KNOWN)
         return None
-    # A one-word name may be an ordinary word, so it is only added with a condition.
+    # A one-word name may be an ordinary word, so it is only added with a condition. Bands have a rule of their own.
     is_one_word = " " not in key(row.name)
     topics = occupations.TOPICS.get(row.occupations[0], ()) if is_one_word else ()
+    is_band = BAND in row.occupations
+    if is_band:
+        topics = tuple(sorted(add_conditions(Alias(row.name)).needs))
     if lookup.is_name_in_use(row.name):
         report.skip(row.name, SkipReason.NAME_IN_USE)
         return None
-    if is_one_word and not topics:
+    if is_one_word and not topics and not is_band:
         report.skip(row.name, SkipReason.ONE_WORD)
         return None
     new_id = _choose_id(row, lookup)
@@ -205,11 +209,11 @@ def _select_aliases(owner: str, names: Iterable[str], lookup: PeopleLookup, repo
 
 
 def _add_conditions(
-    alias: str, owner: str, row: PersonRow, jobs: Iterable[str], lookup: PeopleLookup, report: ImportReport
+    alias: str, owner: str, row: PersonRow, jobs: Collection[str], lookup: PeopleLookup, report: ImportReport
 ) -> str:
     """The alias as it is stored, with the conditions that one word needs. jobs: the occupations of its owner."""
     if " " in key(alias):
-        return alias
+        return format_alias(add_conditions(Alias(alias))) if BAND in jobs else alias
     rule = choose_rule(alias, row, jobs, lookup)
     report.add_one_word(alias, owner, rule.need)
     return rule.format_alias(alias)

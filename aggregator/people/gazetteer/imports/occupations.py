@@ -3,7 +3,9 @@
 from collections.abc import Iterable
 from pathlib import Path
 
-from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
+from aggregator.people.english import FUNCTION_WORDS
+from aggregator.people.gazetteer.entry import BAND, OTHER_OCCUPATION
+from aggregator.people.gazetteer.own_bands import MUSIC_KINDS
 from aggregator.people.spelling.fold import key
 from aggregator.text.wordlists import read_sections
 
@@ -13,6 +15,7 @@ _OCCUPATION_BY_WORD = {word: occupation for occupation, words in _SYNONYMS.items
 TOPICS = {
     "actor": ("film", "tv"),
     "athlete": ("sport",),
+    BAND: ("music",),
     "comedian": ("comedy",),
     "designer": ("fashion",),
     "director": ("film",),
@@ -33,9 +36,17 @@ TOPICS = {
 
 def normalize_occupations(names: Iterable[str]) -> tuple[str, ...]:
     """The gazetteer's occupations for these names, without duplicates. (OTHER_OCCUPATION,) if none is recognised."""
-    words = (word for name in names for word in key(name).split())
+    names = [key(name) for name in names]
+    words = (word for name in names if not _describes_band(name) for word in name.split())
     occupations = dict.fromkeys(_OCCUPATION_BY_WORD[word] for word in words if word in _OCCUPATION_BY_WORD)
+    if not occupations and any(map(_describes_band, names)):
+        return (BAND,)
     return tuple(occupations) or (OTHER_OCCUPATION,)
+
+
+def _describes_band(name: str) -> bool:
+    """Whether a folded occupation is one such as "band" or "folk duo", unlike "band manager" and "half of a duo"."""
+    return name.rpartition(" ")[2] in MUSIC_KINDS and FUNCTION_WORDS.isdisjoint(name.split())
 
 
 def occupation_words(occupation: str) -> tuple[str, ...]:

@@ -14,6 +14,10 @@ from aggregator.people.gazetteer.imports.occupations import TOPICS, normalize_oc
         (["athletics competitor"], ("athlete",)),
         (["fashion designer", "alchemist"], ("designer",)),
         (["alchemist"], ("other",)),
+        (["Band"], ("band",)),
+        (["DJ duo"], ("band",)),
+        (["band manager"], ("other",)),
+        (["singer in a band"], ("singer",)),
         ([], ("other",)),
     ],
 )

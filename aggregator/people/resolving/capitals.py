@@ -1,0 +1,93 @@
+"""Decides by its capitals whether a name of several ordinary words, such as "Open Water", is used as a name."""
+
+import re
+from itertools import islice
+
+from aggregator.people.english import STATED_OCCUPATIONS
+from aggregator.people.matching.matcher import NameHit
+from aggregator.people.resolving.passage import MIN_LONG_WORD_CHARS, StoryPassage
+from aggregator.people.resolving.rejections import is_capitalised_person_or_band
+from aggregator.people.resolving.short_names import find_occurrences
+from aggregator.people.resolving.state import StoryState
+from aggregator.people.spelling.vocabulary import is_dictionary_word
+
+MAX_HEADLINE_CHARS = 400  # that are searched for a word in small letters
+MAX_COMPARED_OCCURRENCES = 50  # in the text, for one name in the headline
+
+_REST_OF_TITLE = re.compile(r" of the [A-Z]")
+_SMALL_WORD = re.compile(rf"(?<= )[a-z]{{{MIN_LONG_WORD_CHARS},}}\b")
+
+
+def judge_capitals(story: StoryState, passage: StoryPassage, hit: NameHit) -> bool | None:
+    """Return whether the words are a name, or None if the capitals don't tell, so that other evidence must decide."""
+    if not _capitalises_every_word(passage):
+        return True if _is_name_by_itself(passage, hit) else None
+    if passage.field != "title":
+        return None
+    if story.is_headline:
+        return True if _begins_headline(passage, hit) or _may_be_whole_phrase(passage, hit) else None
+
+    body = story.passage("body")
+    occurrences = list(
+        islice(find_occurrences(body, passage.text.words[hit.start : hit.end]), MAX_COMPARED_OCCURRENCES)
+    )
+    capitalised = [other for other in occurrences if is_capitalised_person_or_band(body, other)]
+    if not capitalised:
+        return _begins_headline(passage, hit) and not occurrences
+    next_word = passage.name_after(hit.end).name
+    has_same_longer_name = all(_find_continuation(body, other) == next_word for other in capitalised)
+    return True if _begins_headline(passage, hit) and not has_same_longer_name else None
+
+
+def _capitalises_every_word(passage: StoryPassage) -> bool:
+    """Whether ordinary words would have capitals too. "Al Fenn quits Open Water" only has the style of title case."""
+    if passage.style != "title":
+        return passage.style == "caps"
+    small_words = _SMALL_WORD.findall(passage.text.original[:MAX_HEADLINE_CHARS])
+    return passage.rules.FUNCTION_WORDS.issuperset(small_words)
+
+
+def _is_name_by_itself(passage: StoryPassage, hit: NameHit) -> bool:
+    """Whether running text has the words with capitals, and not as part of a longer name."""
+    if passage.style == "lower" or not is_capitalised_person_or_band(passage, hit):
+        return False
+    if _REST_OF_TITLE.match(passage.original_after(hit.end, len(" of the X"))):
+        return False
+    return not _follows_start_of_name(passage, hit) and not _find_continuation(passage, hit)
+
+
+def _follows_start_of_name(passage: StoryPassage, hit: NameHit) -> bool:
+    """Whether the word before has a capital that only a longer name explains: "the Skerry Open Water"."""
+    word = passage.adjacent_word_before(hit.start)
+    start, _ = passage.word_before(hit.start)
+    if not word.isalpha() or not passage.is_capital(start) or not passage.is_capital(hit.start):
+        return False
+    if any(word in words for words in (passage.rules.FUNCTION_WORDS, passage.rules.WEEKDAYS, STATED_OCCUPATIONS)):
+        return False
+    return not (passage.starts_sentence(start) and is_dictionary_word(word))
+
+
+def _find_continuation(passage: StoryPassage, hit: NameHit) -> str | None:
+    """Return the next word if its capital makes it a part of the name: "Open Water Swimming"."""
+    word = passage.name_after(hit.end)
+    if passage.gap(hit.end, word.start) != " " or not passage.is_name(word):
+        return None
+    is_other_word = word.name in passage.rules.FUNCTION_WORDS or word.name in passage.rules.WEEKDAYS
+    return None if is_other_word else word.name
+
+
+def _begins_headline(title: StoryPassage, hit: NameHit) -> bool:
+    """Whether the hit is at the start, or after a label such as "Exclusive:"."""
+    start, end = title.word_before(hit.start)
+    return start == end or ":" in title.gap(end, hit.start)
+
+
+def _may_be_whole_phrase(title: StoryPassage, hit: NameHit) -> bool:
+    """Whether the words neither follow an article nor describe a noun, unlike "A Big Night", "Open Water Swimming"."""
+    rules = title.rules
+    if title.adjacent_word_before(hit.start) in (*rules.ARTICLES, "the"):
+        return False
+    word = title.name_after(hit.end)
+    if title.gap(hit.end, word.start) != " " or not word.name:
+        return True
+    return word.name in rules.FUNCTION_WORDS or word.name in rules.PERSON_VERBS
