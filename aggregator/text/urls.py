@@ -115,6 +115,11 @@ def join_url(base: str, link: str) -> str:
     return url if url.lower().startswith(("http://", "https://")) else ""
 
 
+def leads_off_site(base: str, link: str) -> bool:
+    """Whether a link on the page *base* leads to another registered domain."""
+    return find_domain(join_url(base, link)) not in ("", find_domain(base))
+
+
 def strip_trackers(url: str) -> str:
     """The URL to request, without fragment and trackers. Unlike the canonical URL, it keeps host and path."""
     parts = urlsplit(url)

@@ -1,6 +1,7 @@
 """Finds the label or the markup with which an outlet marks a page as paid for."""
 
 import re
+from collections.abc import Sequence
 from itertools import islice, takewhile
 from typing import cast
 
@@ -12,13 +13,15 @@ from aggregator.reading.markup.blocks import ends_sentence
 from aggregator.reading.markup.names import is_marked_as_standfirst, is_marked_as_story
 from aggregator.reading.page import Reading
 from aggregator.reading.titles import find_headline
-from aggregator.text.urls import find_domain, join_url
+from aggregator.text.urls import leads_off_site
 
 SPONSORED_TYPE = "AdvertiserContentArticle"  # of schema.org
 MAX_TEXTS_BEFORE = 3  # the headline; further away, a label may belong to a teaser or a banner
 MAX_TEXTS_AFTER = 6
 MAX_ANCESTORS = 2
+MIN_INTRODUCTION_WORDS = 2  # in lower case, as in "Her post read:"
 ADVERTISEMENT_CLASS = re.compile(r"\bcta-card\b")  # Ghost's "call to action", which may also open a post
+SLOT_NAME = re.compile(r"(?<![A-Za-z])(?:[Aa]ds?|[Aa]dvert(?:s|ising|isement)?|(?:ad)?(?:slot|unit)|dfp|gpt)(?![a-z])")
 WORD = re.compile(r"[^\W\d_]{2}")
 BYLINE_PART = re.compile(r"^[Bb]y(?:$| [A-Z])|^Share$|^.{0,20}\b\d\d?\b.{0,15}\b(?:20\d\d|ago|min read)$")
 BETWEEN_LABEL_AND_SLOT = r"</(?:p|span|b|strong|em|small|div|h\d)>|<br ?/?>|<!--[^>]{0,200}>"
@@ -50,7 +53,7 @@ def _texts_around_headline(reading: Reading) -> list[str]:
             before += reversed([*filter(None, map(str.strip, sibling.itertext()))])
         for sibling in islice(element.itersiblings(), MAX_TEXTS_AFTER):
             texts = islice(filter(None, map(str.strip, sibling.itertext())), MAX_TEXTS_AFTER)
-            after += ("" if _labels_advertisement(text, sibling, reading) else text for text in texts)
+            after += ("" if _labels_something_else(text, sibling, reading) else text for text in texts)
     return before[:MAX_TEXTS_BEFORE] + after[:MAX_TEXTS_AFTER]
 
 
@@ -58,23 +61,54 @@ def _is_label(text: str) -> bool:
     return is_sponsored_label(text) or discloses_sponsor(text)
 
 
-def _labels_advertisement(text: str, section: html.HtmlElement, reading: Reading) -> bool:
-    """Whether a text is the label of a box inside the story. section: the element below the headline that has it.
-
-    Below a standfirst, a label that stands alone or with a byline is that of the story. Further down in the box of the
-    text, any label is an advertisement's, because its slot may be anywhere near it.
-    """
+def _labels_something_else(text: str, section: html.HtmlElement, reading: Reading) -> bool:
+    """Whether a text is a label, but not the story's. section: the element below the headline that has it."""
     if not _is_label(text):
         return False
-    label = next((element for element in section.iter() if (element.text or "").strip() == text), section)
+    label = next((element for element in section.iter() if text in _list_own_texts(element)), section)
     boxes = [*takewhile(lambda box: box is not section, (label, *label.iterancestors())), section]
+    return _is_quoted(text, boxes) or _labels_advertisement(text, boxes, reading)
+
+
+def _list_own_texts(element: html.HtmlElement) -> list[str]:
+    return [text.strip() for text in (element.text, *(child.tail for child in element)) if text]
+
+
+def _is_quoted(text: str, boxes: Sequence[html.HtmlElement]) -> bool:
+    """Whether the story quotes a label, as a report on hidden advertising does. boxes: the elements around it."""
+    if any(box.tag in ("blockquote", "q") for box in boxes):
+        return True
+    for box in boxes:
+        before = box.text_content().partition(text)[0].strip()
+        if before and box.tag == "p":
+            return _introduces_quotation(before)
+        previous = box.getprevious()
+        if not before and previous is not None and previous.tag == "p":
+            introduction = previous.text_content().strip()
+            return introduction.endswith(":") and _introduces_quotation(introduction)
+    return False
+
+
+def _introduces_quotation(text: str) -> bool:
+    """Whether a text is an unfinished sentence, unlike "Disclosure:" or a byline."""
+    is_unfinished = text[-1].islower() or text[-1] in ":,\"“‘'"
+    return is_unfinished and sum(map(str.islower, text.split())) >= MIN_INTRODUCTION_WORDS
+
+
+def _labels_advertisement(text: str, boxes: Sequence[html.HtmlElement], reading: Reading) -> bool:
+    """Whether a text is the label of a box inside the story. boxes: the elements around it, the innermost first.
+
+    Below a standfirst, a label that stands alone or with a byline is that of the story, unless its box is named as a
+    slot. Further down in the box of the text, any label is an advertisement's, because its slot may be anywhere near.
+    """
+    section = boxes[-1]
     if any(ADVERTISEMENT_CLASS.search(box.get("class", "")) for box in boxes):
         return True
     for box in boxes:
         if not _interrupts_text(box):
             continue
         is_in_body = box is not section and not _opens_text(box) and not discloses_sponsor(text)
-        if is_in_body or _is_beside_slot(text, reading) or _has_more_than_label(box, text):
+        if is_in_body or _is_named_slot(box) or _is_beside_slot(text, reading) or _has_more_than_label(box, text):
             return True
     return any(_makes_offer(box, text, reading.page.url) for box in boxes)
 
@@ -97,6 +131,15 @@ def _precedes_text(box: html.HtmlElement) -> bool:
     return any(not BYLINE_PART.search(sentence.text_content()) for sentence in sentences)
 
 
+def _is_named_slot(box: html.HtmlElement) -> bool:
+    """Whether a box or a part of it is named as the place of an advertisement, which a script has yet to fill."""
+    for element in box.iter():
+        names = (str(element.tag), element.get("class", ""), element.get("id", ""), *element.keys())
+        if any(map(SLOT_NAME.search, names)):
+            return True
+    return False
+
+
 def _is_beside_slot(label: str, reading: Reading) -> bool:
     """Whether a frame or a script is next to the label. The tree has neither, so this looks at the markup."""
     patterns = (re.escape(label) + SLOT_AFTER_LABEL, SLOT_BEFORE_LABEL + re.escape(label))
@@ -117,19 +160,14 @@ def _makes_offer(box: html.HtmlElement, label: str, url: str) -> bool:
     if not box.text_content().strip().startswith(label):
         return False
     texts = _list_other_texts(box, label)
-    offers = (link for link in box.iter("a") if link.text_content().strip() in texts and _leads_off_site(link, url))
-    return any(map(ends_sentence, texts)) and next(offers, None) is not None
+    targets = (link.get("href", "") for link in box.iter("a") if link.text_content().strip() in texts)
+    return any(map(ends_sentence, texts)) and any(leads_off_site(url, target) for target in targets)
 
 
 def _list_other_texts(box: html.HtmlElement, label: str) -> list[str]:
     """The texts in a box apart from its label, a byline and a date."""
     texts = (text.strip() for text in cast(list[str], TEXTS_WITHOUT_BYLINE(box)) if WORD.search(text))
     return [text for text in texts if text != label and not BYLINE_PART.search(text)]
-
-
-def _leads_off_site(link: html.HtmlElement, url: str) -> bool:
-    target = join_url(url, link.get("href", ""))
-    return find_domain(target) not in ("", find_domain(url))
 
 
 def _is_sentence(paragraph: html.HtmlElement) -> bool:

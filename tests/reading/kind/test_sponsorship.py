@@ -95,3 +95,36 @@ def test_an_advertisement_need_not_share_a_box_with_its_label(first: str, advert
 def test_a_byline_in_a_header_is_no_text_that_a_label_interrupts() -> None:
     header = f"<div>{LEAD}<div>Sponsored by Dozewell</div><p>By Ida Falk.</p></div>"
     assert extract_story(make_article(before=header)).promotion == "sponsored"
+
+
+@pytest.mark.parametrize(
+    "slot",
+    [
+        "<div class='ad-container'><span>Sponsored</span></div>",
+        "<div id='div-gpt-1'>Sponsored</div>",
+        "<div data-slot='inline'><p>Sponsored content</p></div>",
+        "<aside><span class='adLabel'>Sponsored</span></aside>",
+    ],
+)
+def test_an_empty_slot_below_the_lead_does_not_make_the_story_sponsored(slot: str) -> None:
+    top = f"<p class='lead'>She sleeps well.</p>{slot}"
+    assert extract_story(make_article(top + BODY)).promotion is None
+    assert extract_story(make_article("", before=top + BODY)).promotion is None
+
+
+@pytest.mark.parametrize(
+    "quotation",
+    [
+        f"{LEAD}<blockquote><p>This post is sponsored by Rock.</p></blockquote>",
+        "<p>She was fined for a post that ended thus:</p><p><i>This post is sponsored by Rock.</i></p>",
+        "<p>She was fined, because the words <i>This post is sponsored by Rock</i> were too small.</p>",
+        "<p>She was fined for a post that ended thus:<br>This post is sponsored by Rock.</p>",
+    ],
+)
+def test_a_quoted_disclosure_does_not_make_the_story_sponsored(quotation: str) -> None:
+    assert extract_story(make_article(quotation + BODY)).promotion is None
+
+
+def test_a_disclosure_may_have_a_label_of_its_own() -> None:
+    disclosure = "<p><b>Disclosure:</b> This post is sponsored by Rock.</p>"
+    assert extract_story(make_article(LEAD + disclosure + BODY)).promotion == "sponsored"
