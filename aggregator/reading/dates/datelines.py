@@ -50,6 +50,9 @@ IMAGE_TAGS = ("img", "picture", "amp-img", "figure")
 # ISO 8601, a Unix timestamp, or JavaScript's Date.toString().
 MACHINE_DATE = re.compile(r"\s*(?:\d{4}-\d\d-\d\d|1\d{9}(?:\d{3})?\s*$|[A-Z][a-z]{2} [A-Z][a-z]{2} \d\d \d{4} \d\d:)")
 DATE_CLASS = re.compile(r"date|time|publish|posted|byline|meta", re.I)
+POST_DATE_CLASS = re.compile(
+    r"(?:post|entry|article|story|blog|news|pub(?:lish|lication)?)[-_]*(?:date|meta|time)|published|posted|byline", re.I
+)
 OTHER_STORIES_CLASS = re.compile(
     r"comments?\b|respond|disqus|related|recommend|latest|popular|trending|most-|more-|upcoming", re.I
 )
@@ -72,7 +75,7 @@ class DateLine:
     """An unparsed date.
 
     confidence: that it is the publication date, 0..1. is_updated: it is labelled as the date of an update.
-    is_sole: nothing but a label is beside it. is_published: it is labelled as the date of publication.
+    is_sole: nothing but a label is beside it. is_published: its label or class says that it dates the post.
     """
 
     expression: str
@@ -156,8 +159,16 @@ def _to_dateline(date: _DateInText, holder: html.HtmlElement, index: int, outlin
         confidence = SIDEBAR_CONFIDENCE
     elif is_updated or not is_near:
         confidence -= PENALTY
-    is_published = PUBLISHED_LABEL.search(date.label) is not None
+    is_published = PUBLISHED_LABEL.search(date.label) is not None or _is_marked_as_post_date(holder)
     return DateLine(date.expression, source, confidence, is_updated, date.is_sole, is_published)
+
+
+def _is_marked_as_post_date(holder: html.HtmlElement) -> bool:
+    """Whether an element, or the small one around it, has a name such as "post-date"."""
+    parent = holder.getparent()
+    elements = (holder, parent) if short_text(parent, MAX_LINE_CHARS) else (holder,)
+    names = (element.get(name, "") for element in elements for name in ("class", "id", "itemprop"))
+    return any(map(POST_DATE_CLASS.search, names))
 
 
 def _dates_in_text(element: html.HtmlElement, holder: html.HtmlElement, text: str) -> Iterator[_DateInText]:

@@ -1,5 +1,7 @@
 """Sources that agree on a date outvote a single one."""
 
+import pytest
+
 from tests.support.pages import extract_story, make_article, utc
 
 URL = "https://www.glitterpost.example/news/mira-solano-buys-a-lighthouse"
@@ -58,3 +60,15 @@ def test_the_day_of_an_event_is_no_date_of_publication() -> None:
 def test_a_day_that_is_labelled_as_the_publication_beats_a_feed_that_dates_the_story_again() -> None:
     markup = make_article(before="<p class='date'>Posted September 26</p>")
     assert extract_story(markup, URL, listed=utc(2026, 11, 20, 15)).published == utc(2026, 9, 26)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "<span class='post-date'>August 28</span>",
+        "<time itemprop='datePublished'>August 28</time>",
+        "<div class='entry-meta'><span class='date'>August 28</span></div>",
+    ],
+)
+def test_a_day_that_is_marked_as_that_of_the_post_beats_a_later_feed(line: str) -> None:
+    assert extract_story(make_article(before=line), URL, listed=utc(2026, 11, 20, 15)).published == utc(2026, 8, 28)
