@@ -21,6 +21,7 @@ from aggregator.reading.body.other_stories import (
 from aggregator.reading.markup.blocks import Block, DomNode, ends_sentence
 from aggregator.reading.markup.names import boilerplate_name, is_marked_as_standfirst, is_marked_as_story
 from aggregator.text.boilerplate import AGENCY_CREDIT, PHOTO_CREDIT
+from aggregator.text.urls import leads_off_site
 
 MIN_TEASERS = 2  # a single link above a paragraph may be a "read also" in the story
 CARD_TAGS = frozenset({"article", "li"})  # of which a row holds one teaser each, however long that is
@@ -61,10 +62,10 @@ def _is_sentence(block: Block) -> bool:
     return _is_prose(block) and ends_sentence(block.text)
 
 
-def find_teasers(outside: Sequence[Block], kept: set[DomNode]) -> set[DomNode]:
-    """Return the boxes that consist of teasers, each a link to another story with its excerpt.
+def find_teasers(outside: Sequence[Block], kept: set[DomNode], url: str = "") -> set[DomNode]:
+    """Return the boxes that consist of teasers, each a link to another story of the site with one excerpt.
 
-    outside: the blocks outside the post. kept: the nodes around the post and its headline.
+    outside: the blocks outside the post. kept: the nodes around the post and its headline. url: the page's.
     """
     contents: defaultdict[DomNode, list[Block]] = defaultdict(list)
     for block in outside:
@@ -72,12 +73,15 @@ def find_teasers(outside: Sequence[Block], kept: set[DomNode]) -> set[DomNode]:
             contents[node].append(block)
     link_counts: Counter[DomNode] = Counter()
     for link in filter(_is_teaser_link, outside):
+        if _links_off_site(link, url):
+            continue
         boxes = (node for node in link.node.path() if node in contents)
         if box := next((box for box in boxes if any(map(_is_prose, contents[box]))), None):
             link_counts[box] += 1
     rows = Counter((box.parent, box.tag) for box in link_counts if box.tag in CARD_TAGS)
     teasers = {box for box in link_counts if rows[box.parent, box.tag] >= MIN_TEASERS}
     teasers |= {box for box, count in link_counts.items() if box.words <= MAX_SUMMARY_WORDS * count}
+    teasers = {box for box in teasers if sum(map(_is_sentence, contents[box])) <= link_counts[box]}
     teasers = {box for box in teasers if _is_led_by_link(contents[box]) and not _is_in_story_box(box, kept)}
     return teasers if sum(link_counts[box] for box in teasers) >= MIN_TEASERS else set()
 
@@ -113,8 +117,20 @@ def _is_teaser_link(block: Block) -> bool:
 
 def _links_to_parts(block: Block) -> bool:
     """Return whether a block links only to parts of a page, as the entries of a live blog do."""
-    targets = [link.get("href", "") for link in block.node.element.iter("a")]
+    targets = _list_targets(block)
     return bool(targets) and all("#" in target or target.startswith("?") for target in targets)
+
+
+def _links_off_site(block: Block, url: str) -> bool:
+    """Return whether a block links to another site, as the items of a list of shops or shows do."""
+    return any(leads_off_site(url, target) for target in _list_targets(block))
+
+
+def _list_targets(block: Block) -> list[str]:
+    """Return the addresses of the links in a block, or else that of the link around it."""
+    element = block.node.element
+    links = list(element.iter("a")) or list(element.iterancestors("a"))
+    return [link.get("href", "") for link in links]
 
 
 def _is_prose(block: Block) -> bool:

@@ -51,11 +51,19 @@ def find_doubt(reading: Reading, text: str) -> str:
     shared_stems = _stems(story.title, story.language) & _stems(text, story.language)
     if not shared_stems or UNSPACED_LETTER.search(story.title):  # without spaces, there are no words to compare
         return "its text may be unrelated to its headline"
-    if _is_unrelated_to_url(reading, text):
+    if not is_unlisted_post(reading) and _is_unrelated_to_url(reading, text):
         return "it has no word in common with its address"
     if _may_be_about_the_site(reading):
         return "it has no date and may be about the site"
     return ""
+
+
+def is_unlisted_post(reading: Reading) -> bool:
+    """Whether the page is a post among teasers, and no feed has a headline that could be stored instead.
+
+    Removing the teasers has made such a page short, and that alone must not lose its news.
+    """
+    return reading.had_teasers and reading.page.headline is None
 
 
 def _stems(text: str, language: str | None) -> set[str]:

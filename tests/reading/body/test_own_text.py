@@ -147,3 +147,28 @@ def test_teasers_make_no_brief_of_another_short_page(markup):
 def test_a_post_may_begin_like_a_credit():
     text = "Photos from the pier show Mira Solano at the door of the lighthouse that she has bought, with a small dog."
     assert read_body(POSTS["article"].replace(TEXT, text) + BOXES["long cards"]) == text
+
+
+@pytest.mark.parametrize("text", [f"<p>{TEXT}</p>", SHORT_TEXTS["video"]])
+def test_such_a_post_needs_no_date_and_no_word_of_its_address(text):
+    story = extract_story(make_short_post(text, date=""), "https://lantern.example/news/tower-of-the-week/")
+    assert story.body == TEXT
+
+
+@pytest.mark.parametrize(
+    ("start", "template"),
+    [
+        ("https://tickets.example/", "<div><h2>{0}</h2><p>{1}</p></div>"),
+        ("/", "<div><h2>{0}</h2><p>{1}</p><p>She has asked for number after number. {1}</p></div>"),
+    ],
+    ids=["another site", "several paragraphs"],
+)
+def test_the_items_of_a_list_below_the_article_are_no_teasers(start, template):
+    items = make_teasers(template, sentences=3).replace("href='/", f"href='{start}")
+    body = read_body(f"{POSTS['bare article']}<div>{items}</div>")
+    assert all(EXCERPT.format(number).strip() in body for number in range(5))
+
+
+def test_a_teaser_may_name_its_own_site():
+    teasers = BOXES["list"].replace("href='/", "href='https://www.glitterpost.example/")
+    assert read_body(POSTS["article"] + teasers) == TEXT
