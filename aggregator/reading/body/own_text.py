@@ -19,7 +19,12 @@ from aggregator.reading.body.other_stories import (
     leads_to_story,
 )
 from aggregator.reading.markup.blocks import Block, DomNode, ends_sentence
-from aggregator.reading.markup.names import boilerplate_name, is_marked_as_standfirst, is_marked_as_story
+from aggregator.reading.markup.names import (
+    boilerplate_name,
+    is_marked_as_sidebar,
+    is_marked_as_standfirst,
+    is_marked_as_story,
+)
 from aggregator.text.boilerplate import AGENCY_CREDIT, PHOTO_CREDIT
 from aggregator.text.urls import leads_off_site
 
@@ -83,7 +88,9 @@ def find_teasers(outside: Sequence[Block], kept: set[DomNode], url: str = "") ->
     teasers |= {box for box, count in link_counts.items() if box.words <= MAX_SUMMARY_WORDS * count}
     teasers = {box for box in teasers if sum(map(_is_sentence, contents[box])) <= link_counts[box]}
     teasers = {box for box in teasers if _is_led_by_link(contents[box]) and not _is_in_story_box(box, kept)}
-    return teasers if sum(link_counts[box] for box in teasers) >= MIN_TEASERS else set()
+    if sum(link_counts[box] for box in teasers) >= MIN_TEASERS:
+        return teasers
+    return {box for box in teasers if _is_marked_as_other_story(box, kept)}
 
 
 def _may_be_whole_post(block: Block) -> bool:
@@ -143,6 +150,12 @@ def _is_led_by_link(blocks: Sequence[Block]) -> bool:
     before_link = takewhile(lambda block: not _is_teaser_link(block), blocks)
     ends_with_link = _is_teaser_link(blocks[-1]) and READ_MORE.match(blocks[-1].text) is not None
     return ends_with_link or not any(map(_is_sentence, before_link))
+
+
+def _is_marked_as_other_story(teaser: DomNode, kept: set[DomNode]) -> bool:
+    """Return whether a teaser is an <article> of its own, or is in a box with a name such as "related"."""
+    boxes = takewhile(lambda node: node not in kept, teaser.path())
+    return any(box.tag == "article" or is_marked_as_sidebar(box.element) for box in boxes)
 
 
 def _is_in_story_box(teaser: DomNode, kept: set[DomNode]) -> bool:

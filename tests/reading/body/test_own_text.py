@@ -172,3 +172,14 @@ def test_the_items_of_a_list_below_the_article_are_no_teasers(start, template):
 def test_a_teaser_may_name_its_own_site():
     teasers = BOXES["list"].replace("href='/", "href='https://www.glitterpost.example/")
     assert read_body(POSTS["article"] + teasers) == TEXT
+
+
+@pytest.mark.parametrize(
+    "box",
+    [
+        "<ul><li><article><h3>{}</h3><div class='entry-summary'><p>{}</p></div></article></li></ul>",
+        "<div class='related'><h2>More like this</h2><div><h3>{}</h3><p>{}</p></div></div>",
+    ],
+)
+def test_a_single_teaser_stays_out_if_its_markup_says_what_it_is(box):
+    assert read_body(POSTS["article"] + make_teasers(box, count=1, sentences=3)) == TEXT
