@@ -4,7 +4,9 @@ import re
 from typing import NamedTuple
 
 from aggregator import drops
+from aggregator.drops import MIN_BRIEF_WORDS
 from aggregator.drops import MIN_STORY_WORDS as MIN_STORY_WORDS
+from aggregator.reading.kind.briefs import find_doubt
 from aggregator.reading.notices import THIS_STORY_HAS_BEEN
 from aggregator.reading.page import Reading
 from aggregator.reading.titles import window_title
@@ -54,6 +56,13 @@ CONSENT = re.compile(
     r"(?:accepter|aceptar|accettare?)[^.]{0,60}cookies[^.]{0,60}(?:continuer|continuar|continuare|proseguire)",
     re.I,
 )
+# Unlike an ordinary banner about cookies, a wall makes consent a condition of reading.
+CONSENT_AS_CONDITION = re.compile(
+    r"\b(?:to|before you|and) (?:continue|proceed|keep reading)|"
+    r"\b(?:to|before you) (?:read|view|access|see) (?:this|on|the (?:full|rest))\b|"
+    r"weiterlesen|fortfahren|mit (?:werbung|tracking)|continuer|continuar|proseguire",
+    re.I,
+)
 
 
 class _StubRule(NamedTuple):
@@ -80,15 +89,36 @@ RULES = (
 
 
 def reject_stub(reading: Reading, body_words: int, page_text: str) -> None:
-    """Raise the matching Drop if the page is an error page or a wall. page_text: all its visible text."""
+    """Raise the matching Drop if the page is an error page or a wall. page_text: all its visible text.
+
+    A brief beside an ordinary cookie banner is no wall. It gets `is_brief`, so that it replaces no full text.
+    """
     story = reading.story
-    texts = (window_title(reading), story.title, story.body, _text_outside_body(reading, body_words, page_text))
-    text = "\n".join(filter(None, texts)).replace("’", "'")
+    own_text = _join_texts(window_title(reading), story.title, story.body)
+    text = _join_texts(own_text, _text_outside_body(reading, body_words, page_text))
     is_dated = bool(reading.structured.published or (story.byline and story.published))
     for rule in RULES:
         is_story = is_dated and body_words >= rule.story_words
-        if not is_story and rule.pattern.search(text):
-            raise rule.drop(f"{reading.page.url}: {rule.message}")
+        if is_story or not rule.pattern.search(text):
+            continue
+        if rule.drop is drops.Consent and _is_brief_beside_banner(reading, body_words, own_text, page_text):
+            reading.is_brief = True
+            continue
+        raise rule.drop(f"{reading.page.url}: {rule.message}")
+
+
+def _join_texts(*texts: str) -> str:
+    return "\n".join(filter(None, texts)).replace("’", "'")
+
+
+def _is_brief_beside_banner(reading: Reading, body_words: int, own_text: str, page_text: str) -> bool:
+    """Whether the words about cookies demand nothing, and stand outside a short text that seems to be whole."""
+    if not MIN_BRIEF_WORDS <= body_words < MIN_STORY_WORDS or CONSENT.search(own_text):
+        return False
+    outside = page_text
+    for paragraph in reading.story.body.split("\n\n"):
+        outside = outside.replace(paragraph, " ")
+    return not CONSENT_AS_CONDITION.search(outside) and not find_doubt(reading, reading.story.body)
 
 
 def _text_outside_body(reading: Reading, body_words: int, page_text: str) -> str:

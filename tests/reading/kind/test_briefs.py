@@ -8,7 +8,7 @@ from itertools import permutations
 import pytest
 
 from aggregator.config import Config
-from aggregator.drops import Drop, Listing, NoText, Video
+from aggregator.drops import Consent, Drop, Listing, NoText, Video
 from aggregator.model import HEADLINE, Headline
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.revisions.marks import story_marks
@@ -164,3 +164,32 @@ def test_an_address_in_another_script_raises_no_doubt():
     text = "Певица Мира Солано купила старый маяк на берегу моря, сообщил вечером её менеджер нашей газете по телефону."
     url = "https://lantern.example/news/pevitsa-kupila-mayak"
     assert read(text, title="Мира Солано купила маяк", url=url, listed=FETCHED).body == text
+
+
+BANNER = "<div class='cookie-banner'>We use cookies to count our readers. <button>Accept</button></div>"
+DECLARED = '<script type="application/ld+json">{"@type": "NewsArticle", "datePublished": "2026-11-23T09:00Z"}</script>'
+
+
+@pytest.mark.parametrize("markup", ["", DECLARED])
+def test_a_cookie_banner_makes_no_wall_of_a_brief(markup):
+    assert read(extra=markup + BANNER).body == BRIEF
+
+
+@pytest.mark.parametrize(
+    ("text", "banner"),
+    [
+        (BRIEF, BANNER.replace("Accept", "Accept to continue")),
+        (f"{BRIEF} She also…", BANNER),
+        ("The choice is yours, and you may change it at any time in the settings at the foot of each page.", BANNER),
+        ("Before the story of Mira Solano: we and our partners use cookies, and ask you to accept all of them.", ""),
+    ],
+    ids=["condition", "teaser", "another text", "in the text"],
+)
+def test_a_consent_wall_is_still_one(text, banner):
+    with pytest.raises(Consent):
+        read(text, DECLARED + banner)
+
+
+def test_a_short_text_beside_a_cookie_banner_replaces_no_full_text():
+    story = reduce(merge_story, [read(FULL, DECLARED), read(extra=DECLARED + BANNER, hour=1)], None)
+    assert (story.body, story.edits) == (FULL, ())
