@@ -32,6 +32,7 @@ NAME_SEPARATOR = re.compile(
 )
 LAST_COMMA_FIRST = re.compile(r"((?:[a-z]+ )*[^\W\d_][\w.’'-]+), ([^\W\d_][\w.’'-]*(?: [^\W\d_][\w.’'-]*)?)")
 JOBS = word_set("bylines", "jobs")
+SURNAMES = word_set("surnames", "also words")
 DEGREE = re.compile(r"[A-Z]+[a-z]?[A-Z]+[a-z]?$")  # "BSc", "RD"
 TRAILING_INITIAL = re.compile(r"\w [A-Z]\.\s*$")  # of a second surname, as in Latin America
 COLONS = frozenset(":：／")
@@ -164,6 +165,12 @@ def _is_non_name_word(word: str) -> bool:
     return word.islower() or is_job(word) or shipped_vocabulary().is_ordinary(fold.key(word))
 
 
+def _is_last_surname(words: Sequence[str], index: int) -> bool:
+    """Whether an ordinary word ends a name, as "King" does. With more words after it, it may begin a description."""
+    word = words[index]
+    return index == len(words) - 1 and not word.islower() and word.lower() in SURNAMES
+
+
 def _find_name_start(words: Sequence[str]) -> int:
     """The index after a prefix such as "Senior Editor"; 0 if there is none."""
     if not words or fold.key(words[0]) in shipped_vocabulary().given:
@@ -189,6 +196,8 @@ def _find_name_end(words: Sequence[str], start: int) -> int:
         if not is_complete:
             continue
         starts_description = _is_non_name_word(word) and not _may_be_given_name(previous)
+        if _is_last_surname(words, index):
+            starts_description = False
         starts_outlet = is_organisation(" ".join(words[index:]))
         if any(map(is_job, words)) or (has_given_name(name) and (starts_description or starts_outlet)):
             return index

@@ -22,6 +22,7 @@ from aggregator.reading.byline.text_runs import (
 )
 from aggregator.reading.byline.text_runs import BylineCandidate as BylineCandidate
 from aggregator.reading.markup.blocks import INLINE, short_text
+from aggregator.reading.markup.names import HEADINGS
 from aggregator.reading.page import Reading
 from aggregator.reading.surroundings import NEAR_AFTER, NEAR_BEFORE, PageOutline, page_outline
 
@@ -35,6 +36,8 @@ MAX_ELEMENTS_AFTER_LABEL = 20
 # Parts of attribute values. Some lack their first letter, to match in either case.
 AUTHOR_MARKERS = ("uthor", "yline", "autor", "auteur", "olumnist", "journalist", "username", "/profile", "/staff/")
 WRITER_MARKER = re.compile(r"writers?\b")
+OTHER_WORDS = re.compile(r"auth?ori[tdsz]|(?:song|screen|script|type|under)-?writer", re.I)  # that contain a marker
+SLUG = re.compile(r"(?<![^/#])[^\W_]+(?:[-_][^\W_]+){2,}")  # a headline in an address, which may be about an author
 LINE_BREAKING_TAGS = ("a", "br", "div", "p", "li", "dd", "dt", "h2", "h3", "h4", "h5")
 TEXTS_AND_BREAKS = etree.XPath("|".join(("descendant::text()", *(f"descendant::{tag}" for tag in LINE_BREAKING_TAGS))))
 
@@ -106,8 +109,18 @@ def labelled_bylines(
 
 def is_author_markup(element: html.HtmlElement) -> bool:
     """Whether an attribute marks an element as a byline, or links to an author's page."""
-    values = " ".join(element.values())
-    return values != "" and (any(map(values.__contains__, AUTHOR_MARKERS)) or WRITER_MARKER.search(values) is not None)
+    if not _has_marker(" ".join(element.values())):  # true of nearly all elements, and quicker than the rest
+        return False
+    values = (SLUG.sub("", value) if _may_have_slug(element, name) else value for name, value in element.items())
+    return _has_marker(OTHER_WORDS.sub("", " ".join(values)))
+
+
+def _has_marker(text: str) -> bool:
+    return text != "" and (any(map(text.__contains__, AUTHOR_MARKERS)) or WRITER_MARKER.search(text) is not None)
+
+
+def _may_have_slug(element: html.HtmlElement, attribute: str) -> bool:
+    return attribute == "href" or (attribute == "id" and element.tag in HEADINGS)
 
 
 def _elements_around_names(runs: Iterable[TextRun]) -> Iterable[html.HtmlElement]:

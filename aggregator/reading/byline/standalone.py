@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
 
 from lxml import html
 
@@ -10,14 +11,19 @@ from aggregator.reading.byline.labels import DIGIT, WEEKDAYS, strip_labels
 from aggregator.reading.byline.name_kinds import PARTICLES, WORD, has_given_name, is_common_words, is_person
 from aggregator.reading.byline.text_runs import MAX_NAMES_CHARS, NAME_JOINERS, TOPIC_URL, BylineCandidate, TextRun
 from aggregator.reading.dates.expressions import find_date_expressions
-from aggregator.reading.markup.blocks import INLINE, short_text
+from aggregator.reading.markup.blocks import INLINE, ends_sentence, short_text, text_blocks
 from aggregator.reading.markup.names import HEADINGS
 from aggregator.reading.surroundings import MIN_PARAGRAPH_CHARS, PageOutline
+from aggregator.text.boilerplate import WRITER
 
 CONFIDENCE = 0.45
 ONLY_NAME_BONUS = 0.05
 MAX_DATE_DISTANCE = 2  # text runs between a name and the date
 MAX_LINE_CHARS = 160
+MIN_SENTENCE_WORDS = 2  # in lower case, beside a name in a line that ends as a sentence does
+MIN_OPEN_SENTENCE_WORDS = 7  # the same in any other line; fewer may be "posted on" or "in New Quay for the"
+MAX_PARAGRAPH_ELEMENTS = 200  # a box with more is not searched for the sentence
+OWN_CREDIT = re.compile(r"\W*This (?:story|article|report|post|entry)\b[^.]{0,80} by $")
 EMPHASIS_TAGS = frozenset({"strong", "b", "em", "i"})
 CAMEL_CASE_LOGIN = re.compile(r"[A-Z][a-z]+[A-Z][a-z]+$")
 TRAILING_AGE = re.compile(r", \d\d$")  # "Ann Lee, 41" is a person in the story
@@ -55,12 +61,31 @@ def closing_signatures(runs: Iterable[TextRun], outline: PageOutline) -> Iterato
         block = _enclosing_block(run.holder)
         if not _follows_last_paragraph(block) or outline.is_outside(block):
             continue
+        if not has_dash and _is_in_sentence(run.holder, run.words):
+            continue
         names = _parse_bare_names(signature.partition(",")[0])
         if not names or not (has_dash or all(map(has_given_name, names))):
             continue
         page_text = outline.elements[0].text_content()
         if all(page_text.count(name.split()[-1]) == 1 for name in names):
             yield BylineCandidate(run.words, names, "alone", CONFIDENCE)
+
+
+def _is_in_sentence(element: html.HtmlElement, name: str) -> bool:
+    """Whether a name is part of a sentence of the story, as a link or an emphasis is. element: the one that has it.
+
+    A sentence may also present the author: "This report was written by NAME", or "NAME is a reporter".
+    """
+    block = _enclosing_block(element)
+    if next(islice(block.iter(), MAX_PARAGRAPH_ELEMENTS, None), None) is not None:
+        return False
+    line = next((inner.text for inner in text_blocks(block) if inner.node.element is block and name in inner.text), "")
+    before, _, after = line.partition(name)
+    is_biography = not before and after.startswith(" is ") and WRITER.match(after.lower())
+    if is_biography or OWN_CREDIT.match(before):
+        return False
+    small_words = sum(word.islower() and word[0].isalpha() for word in f"{before} {after}".split())
+    return small_words >= (MIN_SENTENCE_WORDS if ends_sentence(line) else MIN_OPEN_SENTENCE_WORDS)
 
 
 def _find_header_names(runs: Sequence[TextRun], outline: PageOutline, title: str) -> dict[int, tuple[str, ...]]:
@@ -78,7 +103,9 @@ def _find_header_names(runs: Sequence[TextRun], outline: PageOutline, title: str
         if follows_other_label or TOPIC_URL.search(run.holder.get("href", "")):
             continue
         names = _parse_bare_names(run.words)
-        if names and not any(map(is_in_title, names)) and not _is_in_contents(run.words, outline):
+        if not names or any(map(is_in_title, names)):
+            continue
+        if not _is_in_contents(run.words, outline) and not _is_in_sentence(run.holder, run.words):
             names_by_index[index] = names
     return names_by_index
 

@@ -56,3 +56,56 @@ def test_the_author_is_not_the_publisher(author: str) -> None:
 def test_an_outlet_may_be_named_after_its_writer() -> None:
     markup = make_article(head=declare("Ida Falk", "Ida Falk"))
     assert extract_story(markup, "https://idafalk.example/2026/11/a-lighthouse").publisher == "Ida Falk"
+
+
+@pytest.mark.parametrize(
+    "markup",
+    [
+        make_article(f"{BODY}<p>The lamp was last lit by <a href='/news/farewell/'>Martin Okonjo</a>, its keeper.</p>"),
+        make_article(f"{BODY}<p>Police named the man as <b>Martin Okonjo</b>.</p>"),
+        make_article(f"<p><a href='/news/x'>Martin Okonjo</a> was shot.</p>{BODY}", before="<time>2 May 2026</time>"),
+        make_article(f"{BODY}<p><b>Martin Okonjo</b>, a journalist, was shot there.</p>"),
+        make_article(f"{BODY}<p>Her last song was written by <b>Martin Okonjo</b>.</p>"),
+    ],
+    ids=["link", "emphasis", "beside the date", "a journalist", "another work"],
+)
+def test_a_name_in_a_sentence_is_not_the_author(markup: str) -> None:
+    assert extract_author_names(markup) == ()
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "<b>Martin Okonjo</b>",
+        "<b>Martin Okonjo</b> is a reporter in New Quay.",
+        "This report was written by <b>Martin Okonjo</b>.",
+        "More on this will follow soon.<br><b>Martin Okonjo</b>",
+    ],
+)
+def test_a_name_below_the_text_still_is(line: str) -> None:
+    assert extract_author_names(make_article(f"{BODY}<p>{line}</p>")) == ("Martin Okonjo",)
+
+
+@pytest.mark.parametrize(
+    "address",
+    ["/music/songwriter/", "https://port-authority.example/", "/news/crime-author-buys-a-boat/", "/famous-author-dies"],
+)
+def test_a_word_in_the_address_of_a_link_makes_no_author_of_its_text(address: str) -> None:
+    first = f"<p>It comes a month after <a href='{address}'>Martin Okonjo</a> sang at her party.</p>"
+    assert extract_author_names(make_article(first + BODY, before="<p>By Ida Falk</p>")) == ("Ida Falk",)
+
+
+def test_a_link_to_an_author_may_have_a_long_name() -> None:
+    link = "<a href='/author/ida-maria-van-falk'>Ida Falk</a>"
+    assert extract_author_names(make_article(f"{BODY}<div>{link} writes this column.</div>")) == ("Ida Falk",)
+
+
+@pytest.mark.parametrize("name", ["Ida Okonjo King", "Ida Okonjo France", "Ida Okonjo Young"])
+def test_a_third_name_may_be_a_word(name: str) -> None:
+    assert parse_names(f"By {name}, CNN") == (name,)
+    assert extract_author_names(make_article(head=declare(name), before=f"<p>By {name}</p>")) == (name,)
+
+
+@pytest.mark.parametrize("description", ["Sports", "West Coast Editor", "France Correspondent"])
+def test_a_description_after_two_names_is_still_left_out(description: str) -> None:
+    assert parse_names(f"Ida Okonjo {description}") == ("Ida Okonjo",)
