@@ -1,5 +1,7 @@
 """Sources that agree on a date outvote a single one."""
 
+from datetime import datetime
+
 import pytest
 
 from tests.support.pages import extract_story, make_article, utc
@@ -72,3 +74,21 @@ def test_a_day_that_is_labelled_as_the_publication_beats_a_feed_that_dates_the_s
 )
 def test_a_day_that_is_marked_as_that_of_the_post_beats_a_later_feed(line: str) -> None:
     assert extract_story(make_article(before=line), URL, listed=utc(2026, 11, 20, 15)).published == utc(2026, 8, 28)
+
+
+@pytest.mark.parametrize("printed", ["11.03.26", "11.03.2026", "03/11/26", "03.11.26"])
+@pytest.mark.parametrize("time", [utc(2026, 11, 3, 18, 20), utc(2026, 11, 4, 1, 20)])
+def test_a_printed_day_has_the_order_that_agrees_with_the_metadata_or_the_feed(printed: str, time: datetime) -> None:
+    line = f"<p class='date'>{printed}</p>"
+    assert (
+        extract_story(make_article(head=make_meta("published", time.isoformat()), before=line), URL).published == time
+    )
+    assert extract_story(make_article(before=line), URL, listed=time).published == time
+
+
+@pytest.mark.parametrize(
+    "markup", ["<svg><path d='M4 9c0 1.27.45 2 3 2z'/></svg>", "<script src='/app.js?v=1.13.20'></script>"]
+)
+def test_icons_and_scripts_do_not_decide_the_order_of_day_and_month(markup: str) -> None:
+    page = make_article(before="<p class='date'>03/11/2026</p>", after=markup, language="en-GB")
+    assert extract_story(page, URL).published == utc(2026, 11, 3)
