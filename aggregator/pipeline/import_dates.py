@@ -2,10 +2,13 @@
 
 import re
 from collections.abc import Iterable
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 
 from aggregator.errors import BadInput
+from aggregator.reading.dates.expressions import RELATIVE_DATE, find_date_expressions
 from aggregator.text.date_parsing import ParsedDate, parse_date
+from aggregator.text.named_times import MONTH
 
 # What Go, .NET, MySQL and Unix write for "no date". Some of these cannot even be parsed, as with a zone's offset.
 _NO_DATE = re.compile(
@@ -16,8 +19,12 @@ _SPREADSHEET_DATE = re.compile(r"[3-6][0-9]{4}(?:[.,](?P<decimals>[0-9]+))?")
 _SPREADSHEET_EPOCH = datetime(1899, 12, 30, tzinfo=UTC)
 _DECIMALS_FOR_SECONDS = 5  # a number of days with fewer decimals tells only the minute
 # A date such as 05/11/2026, which begins with either the day or the month.
-_NUMERIC_DATE = re.compile(r"\s*([0-9]{1,2})[/-]([0-9]{1,2})[/-](?:[0-9]{4}|[0-9]{2})\b")
+_NUMERIC_DATE = re.compile(r"(?<![0-9/-])([0-9]{1,2})[/-]([0-9]{1,2})[/-](?:[0-9]{4}|[0-9]{2})\b")
 _LAST_MONTH = 12
+_MAX_LINE_CHARS = 300  # of a cell in which a date is searched
+_DAY_WITHOUT_YEAR = re.compile(rf"\b(?:{MONTH}\.? \d\d?|\d\d?(?:st|nd|rd|th)? {MONTH})\b", re.I)
+_RANGE_START = re.compile(r"\d(?:st|nd|rd|th)?\s*(?:[-–—&]|to|and)\s*$")
+_WORD_AFTER_TIME = re.compile(r"\s*\(?\b(?![AP]M)[A-Z]{2,5}\)?$")  # as in "14:13 UK", which names no zone
 
 
 def detect_day_first(dates: Iterable[str]) -> bool | None:
@@ -26,7 +33,7 @@ def detect_day_first(dates: Iterable[str]) -> bool | None:
     Returns None if there is no such date.
     """
     for text in dates:
-        if match := _NUMERIC_DATE.match(text):
+        if match := _NUMERIC_DATE.search(text):
             first, second = int(match[1]), int(match[2])
             if first > _LAST_MONTH or second > _LAST_MONTH:
                 return first > _LAST_MONTH
@@ -36,10 +43,36 @@ def detect_day_first(dates: Iterable[str]) -> bool | None:
 def parse_published(text: str, now: datetime, is_day_first: bool | None) -> ParsedDate | None:
     """Return the date in a record's field `published`, or None if the text is empty or stands for "no date".
 
+    Words may surround the date, as on a page: "Harbour Post, 18 November 2026".
+
     is_day_first: whether the record's file has the day before the month, or None if that is not known.
 
-    Raises BadInput if the text is not a date, or if its day and its month cannot be told apart.
+    Raises BadInput if the text has no date or several, or if its day and its month cannot be told apart.
     """
+    try:
+        return parse_bare_date(text, now, is_day_first)
+    except BadInput:
+        for expression in _find_only_date(text):
+            with suppress(BadInput):
+                return parse_bare_date(expression, now, is_day_first)
+        raise
+
+
+def _find_only_date(text: str) -> list[str]:
+    """Return the forms in which a line's date may be parsed, or none. Raises BadInput if the line has several."""
+    dates = list(find_date_expressions(text)) if len(text) <= _MAX_LINE_CHARS else []
+    if not dates:
+        return []
+    expression, before, after = dates[0]
+    rest = f"{before}\n{after}"
+    has_other_day = RELATIVE_DATE.search(rest) or _DAY_WITHOUT_YEAR.search(rest) or _RANGE_START.search(before)
+    if len(dates) > 1 or has_other_day:
+        raise BadInput(f"published: {text[:80]!r} has more than one date; keep only that of the publication") from None
+    return [expression, _WORD_AFTER_TIME.sub("", expression)]
+
+
+def parse_bare_date(text: str, now: datetime, is_day_first: bool | None) -> ParsedDate | None:
+    """Do the same as `parse_published`, for a text that is nothing but a date."""
     if not text or _NO_DATE.search(text):
         return None
     if match := _SPREADSHEET_DATE.fullmatch(text):
@@ -56,7 +89,7 @@ def parse_published(text: str, now: datetime, is_day_first: bool | None) -> Pars
 
 def _depends_on_order(text: str) -> bool:
     """Return whether it matters if the day or the month comes first, as it does in 05/11/2026 but not in 05/05/2026."""
-    match = _NUMERIC_DATE.match(text)
+    match = _NUMERIC_DATE.search(text)
     return match is not None and int(match[1]) != int(match[2])
 
 

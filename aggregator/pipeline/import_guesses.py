@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.errors import BadInput
-from aggregator.pipeline.import_dates import parse_published
+from aggregator.pipeline.import_dates import parse_bare_date
 from aggregator.pipeline.import_fields import find_field
 from aggregator.pipeline.import_records import read_exported_state
 from aggregator.pipeline.import_values import is_missing, parse_url
@@ -93,7 +93,7 @@ def parse_past_date(text: str, now: datetime, is_day_first: bool | None) -> date
     if _BARE_NUMBER.fullmatch(text) or not _WITH_YEAR.search(text) or _ADDRESS.fullmatch(text):
         return None
     try:
-        date = parse_published(text, now, is_day_first)
+        date = parse_bare_date(text, now, is_day_first)  # a headline may mention a date
     except BadInput:
         return None
     if date is None or not date.has_day or date.when > now + MAX_ZONE_ERROR:
