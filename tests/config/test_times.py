@@ -115,3 +115,26 @@ def test_the_next_run_and_the_end_of_quiet_hours_are_never_past_in_the_repeated_
 def test_the_latest_end_of_the_quiet_hours_is_ahead_only_while_they_last(hours: str, now: str, end: str) -> None:
     latest_end = QuietHours.parse(hours).latest_end(datetime.fromisoformat(now), ZoneInfo("Europe/Berlin"))
     assert latest_end == datetime.fromisoformat(end)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("@hourly", "2026-11-18 13:00"),
+        ("@daily", "2026-11-19 00:00"),
+        (" @Midnight", "2026-11-19 00:00"),
+        ("@weekly", "2026-11-22 00:00"),
+        ("@monthly", "2026-12-01 00:00"),
+        ("@yearly", "2027-01-01 00:00"),
+        ("@annually", "2027-01-01 00:00"),
+    ],
+)
+def test_the_short_forms_of_cron_follow_local_time(text: str, expected: str) -> None:
+    zone = ZoneInfo("Europe/Berlin")
+    run = Recurrence.parse(text).next_after(datetime(2026, 11, 18, 12, 20, tzinfo=zone), zone)
+    assert f"{run.astimezone(zone):%Y-%m-%d %H:%M}" == expected
+
+
+def test_another_short_form_is_rejected_with_those_that_work() -> None:
+    with pytest.raises(ValueError, match=r"'@reboot' .* use one of @hourly, @daily"):
+        Recurrence.parse("@reboot")
