@@ -8,7 +8,7 @@ from pathlib import Path
 from aggregator.config import project
 from aggregator.errors import BadInput
 from aggregator.sites import spec
-from aggregator.sites.opml import feed_key
+from aggregator.sites.opml import endpoint_key, feed_key
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery.candidates import SourceCandidates
 from aggregator.spiders.discovery.platforms import is_shared, outlet_domain
@@ -21,6 +21,11 @@ Additions = Mapping[str, str | tuple[str, ...]]  # by attribute of a spec: its v
 def sites_by_source(sites: Iterable[NewsSpider]) -> dict[str | None, NewsSpider]:
     """The site that polls each feed, sitemap and listing, by `feed_key`."""
     return {feed_key(source.url): site for site in sites for source in site.sources}
+
+
+def sites_by_endpoint(sites: Iterable[NewsSpider]) -> dict[str | None, NewsSpider]:
+    """The site that polls each source, by `endpoint_key`."""
+    return {endpoint_key(source.url): site for site in sites for source in site.sources}
 
 
 def is_same_outlet(site: NewsSpider, url: str) -> bool:
@@ -42,7 +47,8 @@ def plan_additions(site: NewsSpider, new: SourceCandidates) -> Additions | None:
     for kind in SOURCE_KINDS:
         if unknown := tuple(url for url in getattr(new, kind) if feed_key(url) not in known):
             additions[kind] = unknown
-    urls = [url for kind in SOURCE_KINDS for url in additions.get(kind, ())]
+    endpoints = sites_by_endpoint([site])  # the site's filters already suit another feed of these
+    urls = [url for kind in SOURCE_KINDS for url in additions.get(kind, ()) if endpoint_key(url) not in endpoints]
     sections = new.sections or tuple(dict.fromkeys(filter(None, map(_own_section, urls))))
     if site.sections:
         if missing := tuple(section for section in sections if section not in site.sections):

@@ -14,7 +14,7 @@ from aggregator.spiders.discovery.credentials import strip_credentials
 from aggregator.spiders.discovery.links import absolute_url
 from aggregator.spiders.discovery.markup import fix_entities
 from aggregator.spiders.discovery.platforms import is_shared, outlet_domain
-from aggregator.text.urls import BadUrl, canonical
+from aggregator.text.urls import BadUrl, canonical, canonical_source
 
 log = logging.getLogger(__name__)
 MAX_BYTES = 2 * 1024 * 1024  # about ten thousand feeds
@@ -149,8 +149,13 @@ def write_opml(sites: Iterable[SiteInfo]) -> bytes:
 
 
 def feed_key(url: str) -> str | None:
-    """The canonical URL without scheme and "www.", for comparing feeds. None if the URL is invalid."""
+    """The `canonical_source` without scheme and "www.", for comparing feeds. None if the URL is invalid."""
     try:
-        return canonical(url).partition("://")[2].removeprefix("www.")
+        return canonical_source(url).partition("://")[2].removeprefix("www.")
     except BadUrl:
         return None
+
+
+def endpoint_key(url: str) -> str | None:
+    """Like `feed_key`, but the same for feeds that differ only by a parameter such as "source=royals"."""
+    return feed_key(url) and feed_key(canonical(url))

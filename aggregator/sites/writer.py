@@ -17,9 +17,10 @@ from aggregator.sites.extension import (
     extend_spider,
     is_same_outlet,
     plan_additions,
+    sites_by_endpoint,
     sites_by_source,
 )
-from aggregator.sites.opml import Subscription, feed_key, group_by_site
+from aggregator.sites.opml import Subscription, endpoint_key, feed_key, group_by_site
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery.candidates import SourceCandidates
 from aggregator.spiders.discovery.credentials import strip_credentials
@@ -79,9 +80,12 @@ class SiteWriter:
         for site in self._sites.values():
             for domain in {outlet_domain(f"https://{host}") for host in site.url_scope.hosts}:
                 sites_by_domain[domain].append(site)
+        by_endpoint = sites_by_endpoint(self._sites.values())
         for subscription in subscriptions:
             url = subscription.home or subscription.feed
             same_outlet = [site for site in sites_by_domain[outlet_domain(url)] if is_same_outlet(site, url)]
+            if owner := by_endpoint.get(endpoint_key(subscription.feed)):
+                same_outlet = [owner]
             if extension := _choose_extension(same_outlet, _to_sources([subscription])):
                 by_site[extension[0].name].append(subscription)
             else:

@@ -41,3 +41,8 @@ def is_tracker(name: str, value: str) -> bool:
         return True
     pattern = _PATTERNS.get("ref" if name.endswith("_ref") else name)
     return pattern is not None and pattern.fullmatch(value) is not None
+
+
+def may_choose_feed(name: str) -> bool:
+    """Whether a parameter such as "source", which tracks the readers of a story, may choose among a site's feeds."""
+    return _VALUES.get(name.lower()) == _WORD

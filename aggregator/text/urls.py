@@ -10,7 +10,7 @@ import idna
 
 from aggregator.errors import BadInput
 from aggregator.text.suffixes import registered_domain
-from aggregator.text.trackers import is_tracker
+from aggregator.text.trackers import is_tracker, may_choose_feed
 from aggregator.text.url_paths import (
     are_different_stories,
     has_story_id,
@@ -74,6 +74,15 @@ def canonical(url: str, declared: str | None = None) -> str:
     except (BadUrl, ValueError):  # urljoin raises ValueError for a broken IPv6 literal
         return fetched
     return declared if _is_plausible_canonical(declared, fetched) else fetched
+
+
+def canonical_source(url: str) -> str:
+    """The URL that identifies a feed, sitemap or listing. Raises BadUrl.
+
+    Unlike the canonical URL of a story, it keeps a parameter such as "source=royals".
+    """
+    query = _normalize_query(_split(url).query, keeps_choices=True)
+    return urlunsplit(urlsplit(canonical(url))._replace(query=query))
 
 
 def story_id(canonical_url: str) -> str:
@@ -271,11 +280,12 @@ def _strip_amp(segments: list[str]) -> list[str]:
     return result
 
 
-def _normalize_query(query: str) -> str:
+def _normalize_query(query: str, *, keeps_choices: bool = False) -> str:
     parameters = []
     for pair in query.split("&"):
         name, equals, value = pair.partition("=")
-        if pair and not _is_tracking(pair):
+        is_choice = keeps_choices and bool(value) and may_choose_feed(unquote(name))
+        if pair and (is_choice or not _is_tracking(pair)):
             parameters.append((_escape(name, "?"), equals, _escape(value, "?")))
     parameters.sort(key=lambda parameter: parameter[0])
     return "&".join("".join(parameter) for parameter in parameters)

@@ -103,6 +103,16 @@ def test_all_feeds_of_an_outlet_go_into_one_site(spiders_dir: Path) -> None:
     assert [site.feeds for site in load_sites([spiders_dir.name]).values()] == [feeds]
 
 
+@pytest.mark.parametrize("address", [FEED, "https://feeds.feedburner.com/quay"])
+def test_a_feed_that_differs_only_by_source_joins_the_site_of_the_first(spiders_dir: Path, address: str) -> None:
+    feeds = (f"{address}?source=royals", f"{address}?source=music")
+    path = spiders_dir / "quay.py"
+    path.write_text(f'{HEAD}    feeds = ("{feeds[0]}",)\n', encoding="utf-8")
+    (change,) = SiteWriter(load_sites([spiders_dir.name])).import_feeds([Subscription("Quay", feeds[1])])
+    assert change.path == path
+    assert load_class(path.read_text(encoding="utf-8")).feeds == feeds
+
+
 def test_an_extended_spec_keeps_its_permissions(spiders_dir: Path) -> None:
     path = spiders_dir / "quay.py"
     path.write_text(f'{HEAD}    feeds = ("{FEED}",)\n', encoding="utf-8")

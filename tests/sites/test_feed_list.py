@@ -97,3 +97,10 @@ def test_a_text_file_above_the_size_limit_is_rejected(tmp_path: Path) -> None:
 def test_a_feed_is_known_by_its_suffix_or_by_the_header_of_its_column(tmp_path: Path, text: str, feeds) -> None:
     (tmp_path / "feeds.csv").write_text(text)
     assert [entry.feed for entry in read_feed_list(tmp_path / "feeds.csv", lambda message: None)] == feeds
+
+
+@pytest.mark.parametrize(("name", "count"), [("source", 2), ("src", 2), ("ref", 2), ("cid", 2), ("utm_source", 1)])
+def test_feeds_differ_by_a_parameter_that_may_choose_them(tmp_path: Path, name: str, count: int) -> None:
+    lines = (f"https://quay.example/rss?{name}={desk}\n" for desk in ("royals", "music", "royals"))
+    (tmp_path / "feeds.txt").write_text("".join(lines), encoding="utf-8")
+    assert len(read_feed_list(tmp_path / "feeds.txt", lambda message: None)) == count

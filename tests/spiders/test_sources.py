@@ -364,3 +364,19 @@ def test_old_posts_wait_for_the_news_and_stay_old_until_a_later_crawl(runner, si
     site.add_listing("/blog/page/2", "/story/1")
     assert crawl_home_page(runner, site, 7, 6, link=ARCHIVE_LINK, MAX_STORIES_PER_CRAWL=1) == {7: False}
     assert crawl_home_page(runner, site, 7, 6, link=ARCHIVE_LINK) == {2: True, 1: True}
+
+
+def test_feeds_that_differ_by_source_do_not_share_their_validators(
+    runner: CrawlRunner, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def feed(exchange: Exchange) -> None:
+        if "if-none-match" in exchange.headers:
+            await exchange.page("", 304)
+        else:
+            item = f"<item><link>/story?{exchange.number}</link></item>"
+            await exchange.page(f"<rss><channel>{item}</channel></rss>", headers=[("ETag", '"a"')])
+
+    monkeypatch.setitem(ROUTES, "/feed", feed)
+    with HostileServer() as server:
+        for desk in ("royals", "music"):
+            assert len(runner.crawl({"feeds": (server.url(f"/feed?source={desk}"),)}, [server.address]).pages) == 1
