@@ -2,20 +2,28 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from typing import assert_never
 
 from aggregator.index import Index, IndexResponse, Search
 from aggregator.query.analysis import stems
-from aggregator.query.keywords import PLAIN_FIELDS
+from aggregator.query.filter_kinds import get_filter_kind
+from aggregator.query.keywords import FilterKind
 from aggregator.query.nodes import (
     And,
+    Best,
     Between,
+    Constant,
     Everything,
     Exact,
+    Fuzzy,
     Node,
     Not,
     Or,
     Phrase,
     Preferring,
+    Prefix,
+    Salient,
+    Weighted,
     Words,
     all_of,
     any_of,
@@ -24,7 +32,7 @@ from aggregator.query.nodes import (
 
 MAX_STORIES = 5  # stories that are offered
 PHRASES, TIMES, FILTERS, ALL = "phrases", "times", "filters", "all"  # the conditions that a weaker query drops
-_FILTERS = ("site", "author", *PLAIN_FIELDS)
+_STEPS_BY_KIND: dict[FilterKind | None, str] = {"time": TIMES, "source": FILTERS, "detail": FILTERS}
 _NOTES = {
     PHRASES: "These have the words of the phrase, but not side by side.",
     TIMES: "These are from another time, or have no date.",
@@ -91,11 +99,14 @@ def _without(node: Node, dropped: Collection[str]) -> Node | None:
             return _without(Words(text, field), dropped)
         case Words(text, field) if ALL in dropped and (words := [word for word in text.split() if stems(word)]):
             return any_of(Words(word, field) for word in words)
-        case Between() if TIMES in dropped:
-            return None
-        case Exact(field, _) if FILTERS in dropped and field in _FILTERS:
-            return None
-    return node
+        case Between() | Exact():
+            return None if _STEPS_BY_KIND.get(get_filter_kind(node)) in dropped else node
+        case Everything() | Words() | Phrase() | Prefix() | Fuzzy() | Salient():
+            return node
+        case Not() | Best() | Weighted() | Constant():
+            return node
+        case _:
+            assert_never(node)
 
 
 def _match_some(parts: Sequence[Node]) -> Node | None:

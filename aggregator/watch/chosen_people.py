@@ -1,4 +1,4 @@
-"""Finds out whether a watch asks for one person, or for several joined by OR. Its digest then gives each a place."""
+"""Finds out whether a watch asks for one person, or for several joined by OR. Its digest lists all their stories."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
@@ -8,9 +8,9 @@ from aggregator.digest.chosen import ChosenPerson, choose_listed, sort_chosen
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.rosters import RosterMember, list_members
 from aggregator.people.spelling.fold import key
+from aggregator.query.filter_kinds import is_filter
 from aggregator.query.nodes import (
     And,
-    Between,
     Constant,
     Exact,
     InRoster,
@@ -30,12 +30,10 @@ from aggregator.search.name_words import is_ordinary
 from aggregator.search.names import NameRecogniser
 from aggregator.watch.queries import WatchQuery
 
-FILTER_FIELDS = ("site", "language", "author", "section", "kind", "cites", "is")
-
 
 def list_chosen(query: WatchQuery, gazetteer: Gazetteer, now: datetime) -> tuple[ChosenPerson, ...]:
     """Return the people of a query. There are none if it has anything else but filters, or AND or NOT among them."""
-    subjects = [part for part in _list_conditions(query.parsed) if not _is_filter(part)]
+    subjects = [part for part in _list_conditions(query.parsed) if not is_filter(part)]
     if len(subjects) != 1:
         return ()
     reader = _NameReader(gazetteer, now)
@@ -74,17 +72,6 @@ def _list_alternatives(node: Node) -> Iterator[Node]:
             yield from _list_alternatives(part)
     else:
         yield node
-
-
-def _is_filter(node: Node) -> bool:
-    match node:
-        case Exact(field, _):
-            return field in FILTER_FIELDS
-        case And(parts) | Or(parts):
-            return all(map(_is_filter, parts))
-        case Not(part):
-            return _is_filter(part)
-    return isinstance(node, Between)
 
 
 def _is_other_spelling(node: Node) -> bool:

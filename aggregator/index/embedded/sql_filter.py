@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from typing import assert_never
 
 from aggregator.index.epoch import to_microseconds
 from aggregator.query.analysis import replace_surrogates
@@ -16,11 +17,16 @@ from aggregator.query.nodes import (
     Everything,
     Exact,
     ExactField,
+    Fuzzy,
     Node,
     Not,
     Or,
+    Phrase,
     Preferring,
+    Prefix,
+    Salient,
     Weighted,
+    Words,
 )
 from aggregator.query.states import COPY, DATE_ONLY, HIDDEN, HISTORY
 
@@ -60,7 +66,10 @@ def to_sql_filter(node: Node) -> SqlFilter:
             return _keyword_filter(field, replace_surrogates(value))
         case Weighted(part) | Constant(part) | Preferring(part):
             return to_sql_filter(part)
-    return _ANY_STORY
+        case Words() | Phrase() | Prefix() | Fuzzy() | Salient():
+            return _ANY_STORY
+        case _:
+            assert_never(node)
 
 
 def _keyword_filter(field: ExactField, value: str) -> SqlFilter:
