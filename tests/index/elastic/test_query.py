@@ -14,6 +14,7 @@ from aggregator.query.nodes import (
     Constant,
     Everything,
     Exact,
+    FixedWords,
     Fuzzy,
     Not,
     Or,
@@ -23,6 +24,7 @@ from aggregator.query.nodes import (
     Salient,
     Weighted,
     Words,
+    all_of,
 )
 from aggregator.query.visibility import including_hidden
 
@@ -231,3 +233,16 @@ def test_a_query_is_refused_only_if_it_is_nested_too_deeply(wrap):
     assert str(HAS_BOAT) in str(compile_alone(node))
     with pytest.raises(BadInput, match="remove some parentheses"):
         compile_alone(wrap(node))
+
+
+@pytest.mark.parametrize("wrap", [lambda node: node, Not, lambda node: And((node, Exact("site", "pier")))])
+def test_fixed_words_compile_to_the_same_query_as_other_words(wrap):
+    words = (Words("costar", "title"), Words("called off", "title"))
+    fixed, usual = (all_of(Exact("cluster", "c1"), wrap(kind(words))) for kind in (FixedWords, Or))
+    assert compile_query(fixed) == compile_query(usual)
+
+
+def test_fixed_words_are_compiled_once():
+    words = FixedWords((Words("costar", "title"), Words("settles", "title")))
+    first, second = (compile_query(And((Exact("cluster", id), words)))["bool"]["must"][0] for id in ("c1", "c2"))
+    assert first is second
