@@ -25,8 +25,8 @@ def test_a_duo_of_surnames_leaves_a_story_to_both_members():
 
 
 def test_a_surname_alone_is_the_member_and_not_the_duo():
-    tagging = build_tagger("Orrery & Wendle").tag("Orrery & Wendle cancel a tour", "On Monday, Wendle fell ill.", "en")
-    assert [mention.person for mention in tagging.mentions if mention.field == "body"] == ["caspar-wendle"]
+    tagging = build_tagger("Orrery & Wendle").tag("Orrery & Wendle cancel a tour", "On Monday, Orrery fell ill.", "en")
+    assert [mention.person for mention in tagging.mentions if mention.field == "body"] == ["tamsin-orrery"]
 
 
 def test_the_member_is_tagged_where_the_band_is_rejected():
