@@ -40,6 +40,16 @@ def test_an_import_adds_the_missing_people_and_says_who_joined_and_left(run: Cli
     assert run("people", "roster").stdout == "Clients  3 members\n"
 
 
+@pytest.mark.parametrize(("first_line", "more"), [("Silver Gull", ["Silver Gull"]), ("Our artists", [])])
+def test_a_listed_name_on_the_first_line_is_no_heading(
+    run: CliRunner, people_file: Path, data_dir: Path, first_line: str, more: list[str]
+) -> None:
+    write_people(people_file, ["Silver Gull"])
+    (data_dir / "artists.txt").write_text(f"{first_line}\n{AMOS}\n", encoding="utf-8")
+    run("people", "import", str(data_dir / "artists.txt"), "--roster", "Clients")
+    assert list_names(run) == [AMOS, *more]
+
+
 def test_a_second_import_of_the_same_file_writes_nothing(run: CliRunner, data_dir: Path) -> None:
     import_rows(run, data_dir, AMOS, NEWCOMER)
     assert "nobody joins or leaves" in import_rows(run, data_dir, AMOS, NEWCOMER).stderr

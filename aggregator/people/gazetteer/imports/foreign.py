@@ -3,7 +3,7 @@
 import json
 import re
 import unicodedata
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from pathlib import Path
@@ -74,10 +74,13 @@ class InvalidRow:
 Row = PersonRow | InvalidRow
 
 
-def read_rows(path: Path, on_warning: Callable[[str], object] = lambda message: None) -> Iterator[Row]:
+def read_rows(
+    path: Path, on_warning: Callable[[str], object] = lambda message: None, known_names: Container[str] = ()
+) -> Iterator[Row]:
     """Stream the rows of a file of any size. Raises BadInput if it cannot be read or has no names.
 
     on_warning: called with a message about each assumption, such as a guessed encoding.
+    known_names: see `plain_lists.read_names`.
     """
     with readable_file(path) as path:
         try:
@@ -93,17 +96,17 @@ def read_rows(path: Path, on_warning: Callable[[str], object] = lambda message: 
                         return
         except OSError as error:
             raise BadInput(f"Could not read {str(path)!r}: {error.strerror}. Check the path") from error
-        for number, row in enumerate(_read_table_or_list(path, on_warning), 1):
+        for number, row in enumerate(_read_table_or_list(path, on_warning, known_names), 1):
             yield InvalidRow(number, row.error, row.line) if row.error else _parse_person(number, row)
 
 
-def _read_table_or_list(path: Path, warn: tables.Warn) -> Iterator[TableRow]:
+def _read_table_or_list(path: Path, warn: tables.Warn, known_names: Container[str]) -> Iterator[TableRow]:
     try:
         yield from tables.read_table(path, COLUMNS, ("name", "last", "person"), warn)
     except tables.MissingHeader:  # raised before the first row
         if not plain_lists.is_plain_list(path):
             raise
-        yield from plain_lists.read_names(path, warn)
+        yield from plain_lists.read_names(path, warn, known_names)
 
 
 def _read_json_rows(file: TextIO, path: Path) -> Iterator[Row]:

@@ -13,12 +13,14 @@ from aggregator.people.gazetteer.changes.draft import GazetteerDraft
 from aggregator.people.gazetteer.changes.imported import ImportedPerson, imports_directory
 from aggregator.people.gazetteer.changes.operations import Import
 from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
+from aggregator.people.gazetteer.entry import Entry, Group
 from aggregator.people.gazetteer.imports.foreign import read_rows
 from aggregator.people.gazetteer.imports.importing import ImportReport, plan_import
 from aggregator.people.gazetteer.imports.lookup import PeopleLookup
 from aggregator.people.gazetteer.imports.roster_rows import RosterImport, RosterRows
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.gazetteer.rosters import normalize_roster_name
+from aggregator.people.spelling.fold import key
 from aggregator.text import jsonlines
 from aggregator.text.files import replace_file
 
@@ -73,7 +75,10 @@ def import_roster(
     with record.open_for_change(people_file) as journal_path:
         journal = record.read(journal_path)
         draft = _load_draft(people_file, journal)
-        file = RosterRows(normalize_roster_name(name), read_rows(path, report.notes.append), draft)
+        # A member on the first line of a plain list would leave the roster if that were taken for a heading.
+        listed: list[Entry | Group] = [*draft.entries.values(), *draft.groups]
+        known_names = {key(alias.text) for each in listed for alias in each.aliases}
+        file = RosterRows(normalize_roster_name(name), read_rows(path, report.notes.append, known_names), draft)
         with PeopleLookup(draft) as lookup:
             people_rows = file.list_people_rows(lookup)
             people = list(plan_import(people_rows, lookup, report, min_sitelinks))

@@ -1,7 +1,7 @@
 """Reads a list of names that has no header: one name on each line of a text file, or in each row of a sheet."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from itertools import islice
 from pathlib import Path
 
@@ -25,11 +25,14 @@ def is_plain_list(path: Path) -> bool:
     return name_count > len(sample) / 2
 
 
-def read_names(path: Path, warn: tables.Warn) -> Iterator[tables.Row]:
-    """Yield a row with the field "name" for each line. A heading and comments after "#" are left out."""
+def read_names(path: Path, warn: tables.Warn, known_names: Container[str] = ()) -> Iterator[tables.Row]:
+    """Yield a row with the field "name" for each line. A heading and comments after "#" are left out.
+
+    known_names: folded names that are no heading, even if they are ordinary words.
+    """
     for position, (line, cells) in enumerate(_read_lines(path)):
         name = ", ".join(cells)
-        if position == 0 and _is_heading(name):
+        if position == 0 and key(name) not in known_names and _is_heading(name):
             warn(f"line {line} was taken as a heading: {name[:80]!r}. If it is a name, write the header name above it")
             continue
         if position == 0:
