@@ -20,7 +20,6 @@ from aggregator.watch.report_periods import get_period_name
 from aggregator.watch.watch import Watch
 
 MAX_CHAT_EVENTS = 3  # of each person
-MAX_LIST_CHAT_EVENTS = 1  # of each person in a long list, which would otherwise fill dozens of messages
 MAX_BODY_BYTES = MAX_MAIL_BYTES - 10_000  # a channel adds the link to unsubscribe, and the note on a missing workbook
 
 
@@ -39,6 +38,10 @@ def report_message(
     shown = _hide_query(report)
     mail = _render_mail(shown, config)
     identity = f"{watch.name} {report.period.start.isoformat()}\n{mail.text}"
+
+    def list_items(max_events: int) -> tuple[ChatItem, ...]:
+        return tuple(_list_chat_items(shown, get_period_name(watch), max_events))
+
     return Message(
         id=blake2b(identity.encode(errors="replace"), digest_size=16).hexdigest(),
         at=now,
@@ -47,7 +50,8 @@ def report_message(
         text=mail.text,
         html=mail.html,
         data={"type": "report", "watch": watch.name, "report": _serialize(report, total)},
-        headlines=tuple(_list_chat_items(shown, get_period_name(watch))),
+        headlines=list_items(MAX_CHAT_EVENTS),
+        shorter_headlines=(list_items(1), list_items(0)) if report.is_long_list else (),
         heading=mail.subject,
         attachment=_attach_workbook(shown, config) if has_mail(watch) else None,
     )
@@ -109,10 +113,9 @@ def _name_in_command(section: PersonCoverage) -> tuple[str, str]:
     return "--title" if section.kind == "title" else "--celebrity", section.id
 
 
-def _list_chat_items(report: CoverageReport, period_name: str) -> Iterator[ChatItem]:
+def _list_chat_items(report: CoverageReport, period_name: str, max_events: int) -> Iterator[ChatItem]:
     if report.condition:
         yield ChatItem(f"This report counts only {report.condition}.", "")
-    max_events = MAX_LIST_CHAT_EVENTS if report.is_long_list else MAX_CHAT_EVENTS
     for row in report.rows:
         counts = f"Stories: {row.totals.stories:,}."
         if report.has_comparison:

@@ -101,6 +101,13 @@ def test_the_rest_of_the_query_limits_each_name(subscriber: Subscriber, site: st
     assert f"counts only stories with a member of the roster “Clients”, at {site}." in message.text
 
 
+def test_the_shortest_form_for_a_chat_keeps_the_count_of_each_name(subscriber: Subscriber) -> None:
+    subscriber.watch(query="roster:Clients", pace="monthly")
+    (message,) = preview(subscriber.index, subscriber.config, DECEMBER)
+    assert [item.title for item in message.headlines[:2]] == [AMOS, f"{AMOS} sings"]
+    assert [item.title for item in message.shorter_headlines[-1]] == [*ARTISTS, "All together"]
+
+
 def test_a_band_alone_still_has_a_section_for_each_member(subscriber: Subscriber) -> None:
     subscriber.watch(query=f'celebrity:"{BAND}"', pace="weekly")
     subscriber.check(MONDAY)
