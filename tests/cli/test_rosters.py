@@ -91,6 +91,15 @@ def test_a_name_may_lose_its_quotation_marks_to_the_shell(run: CliRunner, people
         assert find_titles(run, typed) == find_titles(run, "--celebrity", typed) == {OWN}
 
 
+def test_a_watch_stores_such_a_name_in_quotation_marks(run: CliRunner, people_file: Path) -> None:
+    join_roster(people_file, AMOS, roster="Spring Tour")
+    run("watch", "add", "tour", "roster:Spring Tour", "--to", "feed")
+    assert run("watch", "list", "--format", "json").records[0]["query"] == 'roster:"Spring Tour"'
+    run("watch", "change", "tour", "--query", "roster:Spring Tour OR ferry")
+    assert run("watch", "list", "--format", "json").records[0]["query"] == 'roster:"Spring Tour" OR ferry'
+    run("watch", "remove", "tour")
+
+
 def test_a_search_takes_200_members_and_names_only_the_roster(run: CliRunner, people_file: Path) -> None:
     write_people(people_file, make_many_names(196))
     join_roster(people_file, *make_many_names(196))
