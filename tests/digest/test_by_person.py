@@ -65,6 +65,17 @@ def test_everybody_with_news_gets_a_place_on_top_of_the_others(agency):
     assert edition.not_shown == agency.digest().not_shown - 1
 
 
+def test_two_people_with_the_same_news_share_one_place(agency):
+    add_busy_day(agency)
+    duet = make_news("duet", f"{SMALL} and {QUIET} record a duet")
+    agency.add(duet)
+    edition = agency.digest()
+    agency.ask(f"({agency.watch.query}) -zeppelin")  # the same stories, but no list of people
+    selection = list_headline_ids(agency.digest())
+    assert duet.id not in selection
+    assert list_headline_ids(edition) == [*selection, duet.id]
+
+
 def test_a_place_under_more_about_stays_in_the_table(agency):
     add_busy_day(agency)
     agency.add(HORSE)

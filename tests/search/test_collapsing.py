@@ -201,6 +201,21 @@ def empty_index(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Inde
         index.close()
 
 
+def test_a_full_cursor_remembers_the_events_that_were_shown_last(
+    empty_index: Index, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Each event has a second story, which comes up on the page after its first."""
+    monkeypatch.setattr("aggregator.search.collapsing.MAX_REMEMBERED_EVENTS", 4)
+    events = [f"event{n}" for n in range(10)]
+    first_stories = [make_story(event, "The boat", at=20 - n) for n, event in enumerate(events)]
+    second_stories = [make_story(f"{event}-b", "The boat", at=17.5 - n) for n, event in enumerate(events)]
+    empty_index.put([*first_stories, *second_stories])
+    empty_index.regroup({story.id: story.id.removesuffix("-b") for story in (*first_stories, *second_stories)})
+    empty_index.refresh()
+    pages = EventSearch(empty_index).pages("boat", Search(sort="newest", limit=2))
+    assert [event for page in pages for event in list_event_ids(page.hits)] == events
+
+
 def test_no_event_is_lost_while_stories_make_a_word_rarer(empty_index: Index) -> None:
     """Each new story makes the word rarer, which raises the scores of the matches."""
     boats = [make_story(f"s{n:02}", "Boat " * (n % 4 + 1), "boat " * (n % 7) + "sails away", at=n) for n in range(20)]

@@ -35,12 +35,15 @@ def test_the_offset_is_inferred_from_the_same_moment_in_local_time(other_date: P
     [
         ('{"date": "2026-11-05T21:24:10-05:00"}', -5),
         ('{"page": "/2026-11-06/sails", "date": "2026-11-06T11:24+0900"}', 9),
+        ('{"date": "2026-11-06T07:54:10+05:30"}', 5.5),
+        ('{"date": "2026-11-05T22:54:10-03:30"}', -3.5),
+        ('{"date": "2026-11-06T07:24:10+05:30"}', None),
         ('{"date": "2026-11-06T02:24:10Z"}', None),
         ('{"date": "2026-11-05T22:24:10-05:00"}', None),
         ("", None),
     ],
 )
-def test_the_offset_is_found_in_a_script_with_the_same_moment(markup: str, hours: int | None) -> None:
+def test_the_offset_is_found_in_a_script_with_the_same_moment(markup: str, hours: float | None) -> None:
     offset = utc_offset.find_offset_in_markup(NIGHT, markup)
     assert offset == (None if hours is None else timedelta(hours=hours))
 

@@ -57,6 +57,17 @@ def test_a_site_that_publishes_more_is_due_sooner(config: Config, index: Index, 
     assert [job.name for job in plan.jobs(index, clock())] == ["crawl quick", "crawl slow"]
 
 
+@pytest.mark.parametrize("stories_a_day", [0.5, 500.0])
+def test_a_site_with_a_fixed_interval_does_not_change_when_the_others_are_due(
+    config: Config, index: Index, clock: FakeClock, stories_a_day: float
+) -> None:
+    record_run(index, "crawl learnt", clock, rhythm=Rhythm(20.0))
+    record_run(index, "crawl fixed", clock, rhythm=Rhythm(stories_a_day))
+    (alone,) = Plan(config, {"learnt": ""}).jobs(index, clock())
+    jobs = Plan(config, {"learnt": "", "fixed": "30m"}).jobs(index, clock())
+    assert {job.name: job.due for job in jobs}["crawl learnt"] == alone.due
+
+
 def test_a_fixed_interval_ignores_failures_but_respects_quiet_hours(
     config: Config, index: Index, clock: FakeClock
 ) -> None:
