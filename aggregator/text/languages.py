@@ -1,5 +1,7 @@
-"""The names of languages."""
+"""The names of languages, and the direction in which they are written."""
 
+# Arabic, Sorani Kurdish, Dhivehi, Persian, Hebrew (with its former code "iw"), Pashto, Sindhi, Uyghur, Urdu and Yiddish
+RIGHT_TO_LEFT = frozenset({"ar", "ckb", "dv", "fa", "he", "iw", "ps", "sd", "ug", "ur", "yi"})
 _NAMES = {  # by ISO 639-1 code: the English name and the native name
     "ar": ("Arabic", "العربية"),
     "da": ("Danish", "Dansk"),
@@ -34,6 +36,12 @@ def native_name(code: str) -> str:
 def english_name(code: str) -> str:
     """The English name of a language, or the code if it is unknown."""
     return _NAMES[code][0] if code in _NAMES else code
+
+
+def is_right_to_left(tag: str) -> bool:
+    """Whether the language of a tag such as "he" or "ar-EG" is written from right to left."""
+    code, _, _ = tag.partition("-")
+    return code.lower() in RIGHT_TO_LEFT
 
 
 def language_code(text: str) -> str:

@@ -95,6 +95,13 @@ def test_headlines_in_other_languages_have_lang_and_dir_attributes(index: Index)
     }
 
 
+@pytest.mark.parametrize("language", ["ckb", "iw", "ar-EG"])
+def test_a_headline_runs_from_right_to_left_if_its_language_does(index: Index, language: str) -> None:
+    add_stories(index, [replace(make_full_story("lamp", title="Lamp", body=unique_body("lamp")), language=language)])
+    (heading,) = get_page(make_client(make_app(index)), "/search").cssselect("article h2")
+    assert heading.get("dir") == "rtl"
+
+
 def test_the_front_page_ranks_the_events_of_the_last_24_hours(client: TestClient) -> None:
     page = get_page(client, "/")
     assert get_text(page.cssselect("h1")[0]) == "Friday, 20 November"
