@@ -5,6 +5,9 @@ from pathlib import Path
 from aggregator.text.wordlists import read_sections
 
 WORDS_DIR = Path(__file__).parent / "data" / "words"
+# The languages besides English that have word lists. If a text fits several equally well, the first of them is chosen.
+# CONTRIBUTING.md says how to add one.
+OTHER_LANGUAGES = ("es", "pt", "fr", "de", "it")
 _TOPIC_PREFIX = "topic "
 
 
@@ -17,6 +20,10 @@ class WordLists:
     def words(self, section: str) -> frozenset[str]:
         """The entries of a list. Raises KeyError if the file has no such list."""
         return frozenset(self.sections[section])
+
+    def optional_entries(self, section: str) -> tuple[str, ...]:
+        """The entries of a list, or none if the file has no such list."""
+        return self.sections.get(section, ())
 
     def topics(self) -> dict[str, frozenset[str]]:
         """The lists that are headed "topic NAME", by name."""

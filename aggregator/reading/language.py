@@ -8,7 +8,7 @@ from babel import Locale
 from justext import get_stoplist
 
 from aggregator.people.spelling.fold import fold
-from aggregator.people.spelling.language import guess_language
+from aggregator.people.spelling.language import detect_language, guess_language
 from aggregator.people.spelling.vocabulary import load_vocabulary
 
 SAMPLE_CHARS = 1_500
@@ -76,10 +76,12 @@ def _detect_script(text: str) -> str | None:
 
 
 def _detect(text: str) -> str | None:
-    """The tagger's guess is good even for a headline, but it knows only six languages. Frequent words check it."""
+    """The tagger's guess is good even for a headline, but it knows only a few languages. Frequent words check it."""
     guess, words = guess_language(text), set(WORD.findall(text))
     if guess == "en" and sum(map(_is_english, words)) >= max(MIN_OWN_WORDS, MIN_ENGLISH_SHARE * len(words)):
         return guess
+    if guess not in CODES:  # only the tagger has its frequent words
+        return detect_language(text)
     lower_case = [word for word in words if word.islower() or not word.istitle()]  # the lists have names too
     counts = {code: _count_frequent(lower_case, code) for code in CODES}
     best = max(counts, key=counts.__getitem__)

@@ -11,7 +11,7 @@ from typing import Any, Protocol, cast
 from aggregator.people import english
 from aggregator.people.spelling.fold import fold, key
 from aggregator.people.spelling.vocabulary import load_vocabulary
-from aggregator.people.word_lists import WordLists
+from aggregator.people.word_lists import OTHER_LANGUAGES, WordLists
 
 SAMPLE_CHARS = 600  # the language is detected from the start of a text
 HINT_WEIGHT = 0.5  # of weaker evidence than a word: an ending, a letter, an ordinary English word
@@ -22,14 +22,12 @@ MIN_FUNCTION_WORD_SHARE = 0.3  # most texts have 0.4, and up to 0.3 by the list 
 _FRAGMENTS = frozenset("bcdfghjklmnpqrstuvwxz0123456789")  # initials, or the "s" of "Jane's"; other letters are words
 _LOWERCASE_WORD = re.compile(r"(?<![\w'’])[^\W\d_A-ZÀ-Þ]\w*")
 _SHOWBIZ_TOPICS = ("music", "film", "tv", "reality", "royals")
+_LISTS_OF_FREQUENT_WORDS = ("FUNCTION_WORDS", "PERSON_VERBS", "KINSHIP", "HONORIFICS", "FREQUENT_WORDS")
 _english_vocabulary = cache(load_vocabulary)
 
 
 class Rules(Protocol):
-    """The folded words and the patterns of one language. The module `english` documents each attribute.
-
-    To add a language, write its file in data/words/ and add its code to `_WORD_LISTS`.
-    """
+    """The folded words and the patterns of one language. The module `english` documents each attribute."""
 
     LANGUAGE: str
     GENITIVE: str
@@ -91,23 +89,24 @@ def _build_rules(code: str, lists: WordLists) -> Rules:
     """Combine the lists of a language with the English rules.
 
     Topic words and institutions extend the English ones, because a Spanish headline says "show", too. Other lists
-    replace them.
+    replace them. A list that the language lacks is the English one.
     """
     rules: dict[str, Any] = {name: getattr(english, name) for name in dir(english) if name.isupper()}
     for name in rules.keys() & lists.sections.keys():
-        rules[name] = _parse_rule(lists.sections[name], rules[name])
+        rules[name] = _parse_rule(lists, name, rules[name])
     topics = lists.topics()
-    institutions = frozenset(lists.sections.get("INSTITUTIONS", ()))
+    institutions = frozenset(lists.optional_entries("INSTITUTIONS"))
     rules["LANGUAGE"] = code
     rules["TOPICS"] = {topic: words.union(topics.get(topic, ())) for topic, words in english.TOPICS.items()}
     rules["INSTITUTIONS"] = english.INSTITUTIONS | institutions
     rules["PLACE_SUFFIXES"] = english.PLACE_SUFFIXES | institutions
-    rules["SHOWBIZ_WORDS"] = english.SHOWBIZ_WORDS.union(*(topics[topic] for topic in _SHOWBIZ_TOPICS))
+    rules["SHOWBIZ_WORDS"] = english.SHOWBIZ_WORDS.union(*(topics.get(topic, ()) for topic in _SHOWBIZ_TOPICS))
     return cast(Rules, SimpleNamespace(**rules))
 
 
-def _parse_rule(entries: tuple[str, ...], english_value: object) -> object:
+def _parse_rule(lists: WordLists, name: str, english_value: object) -> object:
     """Convert the entries of a list to the type that the rule has in English."""
+    entries = lists.sections[name]
     match english_value:
         case bool():
             return entries == ("yes",)
@@ -115,17 +114,24 @@ def _parse_rule(entries: tuple[str, ...], english_value: object) -> object:
             return entries[0]
         case re.Pattern():
             return re.compile(entries[0])
+        case dict():
+            return lists.mapping(name)
     return frozenset(entries)
 
 
 def _frequent_words(rules: Rules) -> frozenset[str]:
-    words = rules.FUNCTION_WORDS.union(rules.PERSON_VERBS, rules.KINSHIP, rules.HONORIFICS, *rules.TOPICS.values())
+    """The words by which a language is recognised.
+
+    English lists that fill its gaps don't count, because their words would then no longer show that a text is English.
+    """
+    topic_words = frozenset[str]().union(*rules.TOPICS.values())
     if rules.LANGUAGE == "en":
-        return words
-    return words | _WORD_LISTS[rules.LANGUAGE].words("FREQUENT_WORDS")
+        return topic_words.union(rules.FUNCTION_WORDS, rules.PERSON_VERBS, rules.KINSHIP, rules.HONORIFICS)
+    lists = _WORD_LISTS[rules.LANGUAGE]
+    return topic_words.union(*map(lists.optional_entries, _LISTS_OF_FREQUENT_WORDS))
 
 
-_WORD_LISTS = {code: WordLists(code) for code in ("es", "pt", "fr", "de", "it")}
+_WORD_LISTS = {code: WordLists(code) for code in OTHER_LANGUAGES}
 LANGUAGES: dict[str, Rules] = {"en": english} | {code: _build_rules(code, lists) for code, lists in _WORD_LISTS.items()}
 _FREQUENT_WORDS = {code: _frequent_words(rules) for code, rules in LANGUAGES.items()}
 _LANGUAGE_COUNTS = Counter(word for words in _FREQUENT_WORDS.values() for word in words)  # languages that have the word
@@ -171,7 +177,8 @@ def guess_language(text: str, name_languages: Iterable[str] = ()) -> str:
 
 def _count_spelling_hints(words: list[str], lists: WordLists) -> int:
     """Count the words with an ending of the language, and the words with one of its letters."""
-    endings, letters = lists.sections["ENDINGS"], lists.words("LETTERS")
+    endings = lists.optional_entries("ENDINGS")
+    letters = frozenset(lists.optional_entries("LETTERS"))
     return sum(word.endswith(endings) for word in words) + sum(not letters.isdisjoint(word) for word in words)
 
 

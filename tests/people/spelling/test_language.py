@@ -5,11 +5,16 @@ import pytest
 
 from aggregator.people import Tagger, english
 from aggregator.people.spelling.language import LANGUAGES, Rules, rules_of
+from aggregator.people.word_lists import WORDS_DIR
 
 
 def test_a_language_tag_is_matched_by_its_first_two_letters() -> None:
     assert rules_of("en-GB") is LANGUAGES["en"]
     assert rules_of("EN") is LANGUAGES["en"]
+
+
+def test_every_language_with_a_file_of_words_is_listed() -> None:
+    assert {path.stem for path in WORDS_DIR.glob("??.txt")} == LANGUAGES.keys()
 
 
 def test_an_unknown_language_uses_the_english_rules() -> None:

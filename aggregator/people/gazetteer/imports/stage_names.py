@@ -12,9 +12,7 @@ from aggregator.people.gazetteer.imports.lookup import PeopleLookup
 from aggregator.people.gazetteer.imports.occupations import TOPICS
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import MIN_COINED_CHARS, is_dictionary_word, load_vocabulary
-from aggregator.people.word_lists import WordLists
-
-_OTHER_LANGUAGES = ("de", "es", "fr", "it", "pt")
+from aggregator.people.word_lists import OTHER_LANGUAGES, WordLists
 
 
 class AliasNeed(Enum):
@@ -75,5 +73,5 @@ def _is_known_name(word: str) -> bool:
 
 @cache
 def _load_foreign_words() -> frozenset[str]:
-    sections = (section for language in _OTHER_LANGUAGES for section in WordLists(language).sections.values())
+    sections = (section for language in OTHER_LANGUAGES for section in WordLists(language).sections.values())
     return frozenset(key(word) for section in sections for word in section)
