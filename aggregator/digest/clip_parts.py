@@ -3,11 +3,11 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import UTC, datetime
 from urllib.parse import urlencode
 
 from aggregator.config.translation import format_day_and_month, gettext, ngettext
-from aggregator.digest.chosen import NAME_ONLY, ChosenPerson
+from aggregator.digest.chosen import ChosenPerson
 from aggregator.digest.edition import BriefEvent, Clip, DigestEvent, Edition, RosterLine, count_minutes
 from aggregator.digest.event_parts import build_overnight_item
 from aggregator.digest.parts import Arrangement, DigestPart, Naming, News, PartItem, drop_empty, join_names, lead_of
@@ -31,12 +31,13 @@ class _Row:
 def arrange_clips(edition: Edition) -> Arrangement:
     """Return the parts of a complete edition. Whoever has the most important event comes first."""
     roster = _sort_people(edition)
+    mention_parts = [_build_mention_part(edition, line) for line in edition.roster]
     parts = drop_empty(
         [
             *_under_heading(gettext("Since midnight"), _build_overnight_parts(edition, roster)),
             *_build_person_parts(edition, roster),
             _build_nobodys_part(edition),
-            *_under_heading(gettext("Mentioned in other stories"), _build_mention_parts(edition)),
+            *_under_heading(gettext("Mentioned in other stories"), mention_parts),
         ]
     )
     items = [item for part in parts for item in part.items]
@@ -109,7 +110,7 @@ def _build_person_part(
         notes.append(note)
     if not line.shown_mentions:
         notes += _count_mentions(line)
-    path = _search_path(line.person, [*line.standing_clips, *line.mentions], edition.start.date(), edition.day)
+    path = _search_path(line.person, [*line.standing_clips, *line.mentions], edition.start, edition.until)
     return DigestPart("person", name, tuple(items), _join_sentences(notes), path=path)
 
 
@@ -120,7 +121,7 @@ def _build_overnight_parts(edition: Edition, roster: Iterable[RosterLine]) -> It
         clips = [clip for clip in line.overnight if clip.url]
         shown, counted = _cut(_fold(clips, ()), min(MAX_OVERNIGHT_LINES, line.max_lines))
         items = tuple(_build_item(row, line.person.name, replace(edition, day=today, first_day=None)) for row in shown)
-        note, path = _join_sentences(_count_more(counted)), _search_path(line.person, clips, today, today)
+        note, path = _join_sentences(_count_more(counted)), _search_path(line.person, clips, edition.until, None)
         yield DigestPart("since_midnight", "", items, note, subheading=line.person.name, path=path)
     own_ids = {clip.id for line in edition.roster for clip in line.overnight}
     others = tuple(build_overnight_item(brief, edition) for brief in edition.since_midnight if brief.id not in own_ids)
@@ -128,31 +129,25 @@ def _build_overnight_parts(edition: Edition, roster: Iterable[RosterLine]) -> It
 
 
 def _build_nobodys_part(edition: Edition) -> DigestPart:
-    """Return what stands under no name: events that name none of the people, and stories that were taken down."""
+    """Return what stands under no name: events without one, what may be a namesake's, and what was taken down."""
     listed_ids = {clip.id for line in edition.roster for clip in line.all_clips}
     news: list[News] = [*edition.events, *edition.also]
     items = [PartItem(each) for each in news if lead_of(each).id not in listed_ids]
+    unsure = {clip.id: _Row(clip) for line in edition.roster for clip in line.unsure_mentions}
+    shown, counted = _cut(list(unsure.values()), max(line.max_lines for line in edition.roster))
+    items += (_build_item(row, "", edition) for row in shown)
     placeholders = {clip.id: clip for line in edition.roster for clip in line.clips or () if not clip.url}
     items += (PartItem(_to_brief(clip), is_line=True) for clip in placeholders.values())
-    return DigestPart("person", gettext("Also"), tuple(items))
+    return DigestPart("person", gettext("Also"), tuple(items), _join_sentences(_count_more(counted)))
 
 
-def _build_mention_parts(edition: Edition) -> Iterator[DigestPart]:
-    """Yield the mentions that are shown of each person, and then those that may be a namesake's, without a name."""
-    unsure: dict[str, Clip] = {}
-    for line in edition.roster:
-        name, shown = line.person.name, line.shown_mentions
-        unsure |= {clip.id: clip for clip in shown if clip.role == NAME_ONLY}
-        items = tuple(_build_item(_Row(clip), name, edition) for clip in shown if clip.role != NAME_ONLY)
-        note = _join_sentences(_count_mentions(line)) if shown else ""
-        path = _search_path(line.person, line.mentions, edition.start.date(), edition.day)
-        yield DigestPart("mentions", "", items, note, subheading=name, path=path)
-    mentions = (clip for line in edition.roster for clip in line.mentions)
-    counted = {
-        clip.id: _Row(clip) for clip in mentions if clip.url and clip.role == NAME_ONLY and clip.id not in unsure
-    }
-    items = tuple(_build_item(_Row(clip), "", edition) for clip in unsure.values())
-    yield DigestPart("mentions", "", items, _join_sentences(_count_more(counted.values())) if items else "")
+def _build_mention_part(edition: Edition, line: RosterLine) -> DigestPart:
+    """Return the mentions that are shown of a person. Without any, their count stands below their own stories."""
+    name = line.person.name
+    items = tuple(_build_item(_Row(clip), name, edition) for clip in line.shown_mentions)
+    note = _join_sentences(_count_mentions(line)) if items else ""
+    path = _search_path(line.person, line.mentions, edition.start, edition.until)
+    return DigestPart("mentions", "", items, note, subheading=name, path=path)
 
 
 def _fold(clips: Sequence[Clip], lead_ids: Collection[str]) -> list[_Row]:
@@ -173,7 +168,8 @@ def _fold(clips: Sequence[Clip], lead_ids: Collection[str]) -> list[_Row]:
 
 
 def _list_caveats(clip: Clip) -> set[tuple[str, str]]:
-    return {(update.story, update.heading) for update in clip.updates}
+    caveats = {(update.story, update.heading) for update in clip.updates}
+    return caveats | {("", clip.quote.heading)} if clip.quote else caveats
 
 
 def _cut(rows: Sequence[_Row], limit: int) -> tuple[list[_Row], list[_Row]]:
@@ -214,8 +210,7 @@ def _count_more(rows: Iterable[_Row]) -> Iterator[str]:
 
 
 def _count_mentions(line: RosterLine) -> Iterator[str]:
-    shown = line.shown_mentions
-    if count := sum(bool(clip.url) and clip.role != NAME_ONLY and clip not in shown for clip in line.mentions):
+    if count := len(line.sure_mentions) - len(line.shown_mentions):
         yield ngettext("Mentioned in %(num)s other story", "Mentioned in %(num)s other stories", count)
 
 
@@ -223,12 +218,17 @@ def _join_sentences(sentences: Iterable[str]) -> str:
     return " ".join(f"{sentence.removesuffix('.')}." for sentence in sentences)  # a name may end in a full stop
 
 
-def _search_path(person: ChosenPerson, clips: Iterable[Clip], first_day: date, last_day: date) -> str:
-    """Return the path of the web page with a person's stories of these days, and with those that came late."""
-    since = min([first_day, *(clip.published.date() for clip in clips if clip.published)])
+def _search_path(person: ChosenPerson, clips: Iterable[Clip], start: datetime, end: datetime | None) -> str:
+    """Return the path of the web page with a person's stories of a period, and with those that came late.
+
+    It has times and not days, because the web pages may have another time zone than the digest.
+    """
     name = person.name.replace('"', " ")
     query = " OR ".join(f"celebrity:{id}" for id in person.ids) or f'celebrity:"{name}"'
-    return "/search?" + urlencode({"q": query, "copies": "true", "since": since, "until": last_day})
+    since = min([start, *(clip.published for clip in clips if clip.published)])
+    times = {"since": since, "until": end}
+    period = {key: f"{time.astimezone(UTC):%Y-%m-%dT%H:%MZ}" for key, time in times.items() if time}
+    return "/search?" + urlencode({"q": query, "copies": "true", **period}, safe=":")
 
 
 def _list_texts(item: PartItem) -> Iterator[str]:

@@ -1,14 +1,14 @@
 """Lists every story of each chosen person. Ranking and events decide the order and the form, but drop no story."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
-from aggregator.digest.chosen import Appearance, ChosenPerson, DayAppearances, find_appearances
-from aggregator.digest.edition import Clip, Edition, RosterLine
+from aggregator.digest.chosen import Appearance, DayAppearances, find_appearances
+from aggregator.digest.edition import BriefEvent, Clip, Edition, RosterLine
 from aggregator.digest.events import EventSelection
 from aggregator.digest.old_news import find_turns
 from aggregator.digest.quotes import quote_story
@@ -90,13 +90,18 @@ def clip_since_midnight(index: Index, edition: Edition, day: DayStories, reader:
 
 def correct_clips(index: Index, edition: Edition) -> Edition:
     """Return the edition with each corrected story under the people whom it is tagged with now."""
-    clips = {clip.id: clip for line in edition.roster for clip in line.all_clips if clip.url}
-    stored = zip(clips, index.get(list(clips)), strict=True)
-    corrected = {id: story for id, story in stored if story and story.corrections}
-    overnight_ids = {clip.id for line in edition.roster for clip in line.overnight}
+    if not edition.is_complete:
+        return edition
+    shown: dict[str, Clip | BriefEvent] = {brief.id: brief for brief in edition.since_midnight}
+    overnight_ids = {*shown, *(clip.id for line in edition.roster for clip in line.overnight)}
+    shown |= {clip.id: clip for line in edition.roster for clip in line.all_clips}
+    stored = zip(shown, index.get(list(shown)), strict=True)
+    corrected = {id: story for id, story in stored if story and story.corrections and shown[id].url}
+    zone = ZoneInfo(edition.timezone)
 
     def correct(line: RosterLine) -> RosterLine:
-        current = list(_list_current(line.person, corrected, clips))
+        found = ((id, each) for id, story in corrected.items() for each in find_appearances(story, [line.person]))
+        current = [_rebuild_clip(appearance, shown[id], zone) for id, appearance in found]
         of_night = [clip for clip in current if clip.id in overnight_ids]
         of_day = [clip for clip in current if clip.id not in overnight_ids]
         return replace(
@@ -106,16 +111,14 @@ def correct_clips(index: Index, edition: Edition) -> Edition:
             mentions=_merge(line.mentions, [clip for clip in of_day if clip.role != "about"], corrected),
         )
 
-    return replace(edition, roster=tuple(map(correct, edition.roster))) if edition.is_complete else edition
+    return replace(edition, roster=tuple(map(correct, edition.roster)))
 
 
-def _list_current(person: ChosenPerson, stories: Mapping[str, Story], clips: Mapping[str, Clip]) -> Iterator[Clip]:
-    """Yield a clip for each of these stories that names a person. stories, clips: by the id that the digest has."""
-    for id, story in stories.items():
-        for appearance in find_appearances(story, [person]):
-            is_essential = appearance.is_about and _is_important(appearance)
-            words = _find_words(appearance)
-            yield replace(clips[id], role=_role(appearance), excerpt=words, retells="", is_essential=is_essential)
+def _rebuild_clip(appearance: Appearance, shown: Clip | BriefEvent, zone: ZoneInfo) -> Clip:
+    """Return the clip for a story as it is tagged now, with the headline and the caveats that the digest has of it."""
+    clip = _build_clip(appearance, zone, is_essential=appearance.is_about and _is_important(appearance))
+    clip = replace(clip, id=shown.id, event=shown.event, title=shown.title, outlet=shown.outlet)
+    return replace(clip, updates=shown.updates, later=shown.later)
 
 
 def _merge(stored: Sequence[Clip], current: Sequence[Clip], corrected_ids: Collection[str]) -> tuple[Clip, ...]:
@@ -159,7 +162,7 @@ class _ClipBuilder:
         clips = []
         for _, (first, *retellings) in sorted(ranked, key=lambda pair: pair[0]):
             for story in (first, *retellings):
-                clip = self._build(own[story.id], is_essential=story.id in essential_ids)
+                clip = _build_clip(own[story.id], self.zone, is_essential=story.id in essential_ids)
                 clips.append(clip if story is first else replace(clip, retells=first.id))
         return tuple(clips)
 
@@ -170,8 +173,9 @@ class _ClipBuilder:
         ranked = []
         for each in sorted(mentions, key=self._rank_mention):
             is_in_headline = each.may_be_namesake and each.is_in_headline  # it may well be their own news
-            clip = self._build(each, is_essential=is_in_headline or each.story.id in self.essential_mentions)
-            ranked.append(((each.may_be_namesake, counts[clip.event]), clip))
+            is_essential = is_in_headline or each.story.id in self.essential_mentions
+            clip = _build_clip(each, self.zone, is_essential=is_essential)
+            ranked.append((counts[clip.event], clip))
             counts[clip.event] += 1
         return tuple(clip for _, clip in sorted(ranked, key=lambda pair: pair[0]))
 
@@ -189,22 +193,17 @@ class _ClipBuilder:
         is_lead = story.id in self.lead_ids
         return bool(story.duplicate_of), -mention.salience, self._position(story.event_id), not is_lead, story.id
 
-    def _build(self, appearance: Appearance, *, is_essential: bool) -> Clip:
-        story = appearance.story
-        entry = build_entry(story, _role(appearance), self.zone, words=_find_words(appearance))
-        values = {field.name: getattr(entry, field.name) for field in fields(entry)}
-        values["event"] = story.event_id
-        quote = quote_story(story)
-        is_caveat = quote and quote.shown_heading and quote.label != "on_record"
-        return Clip(**values, quote=quote if is_caveat else None, is_essential=is_essential)
 
-
-def _role(appearance: Appearance) -> str:
-    return "about" if appearance.is_about else appearance.role
-
-
-def _find_words(appearance: Appearance) -> str:
-    return "" if appearance.is_in_headline else naming_sentence(appearance.story, appearance.ids)
+def _build_clip(appearance: Appearance, zone: ZoneInfo, *, is_essential: bool) -> Clip:
+    story = appearance.story
+    role = "about" if appearance.is_about else appearance.role
+    words = "" if appearance.is_in_headline else naming_sentence(story, appearance.ids)
+    entry = build_entry(story, role, zone, words=words)
+    values = {field.name: getattr(entry, field.name) for field in fields(entry)}
+    values["event"] = story.event_id
+    quote = quote_story(story)
+    is_caveat = quote and quote.shown_heading and quote.label != "on_record"
+    return Clip(**values, quote=quote if is_caveat else None, is_essential=is_essential)
 
 
 def _is_important(appearance: Appearance) -> bool:
@@ -225,14 +224,17 @@ def _find_turn_ids(stories: Sequence[Story], shown: Sequence[Story]) -> frozense
 
 
 def _find_unwanted_ids(stories: Sequence[Story], appearances: DayAppearances, reader: ReaderProfile) -> frozenset[str]:
-    """Return the ids of the rumours, if the reader wants none. An event's own stories are judged apart."""
+    """Return the ids of the stories whose event is a rumour, if the reader wants none.
+
+    An event's own stories stay if only its mentions have such labels.
+    """
     if reader.include_rumours:
         return frozenset()
-    groups: dict[tuple[str, bool], list[Story]] = defaultdict(list)
-    for story in stories:
-        is_own = any(each.is_about for each in appearances.of_story(story.id))
-        groups[story.event_id, is_own].append(story)
-    return frozenset(story.id for group in groups.values() if is_rumour(group) for story in group)
+    unwanted: list[Story] = []
+    for members in filter(is_rumour, group_by_event(stories).values()):
+        own = [story for story in members if any(each.is_about for each in appearances.of_story(story.id))]
+        unwanted += (story for story in members if story not in own or is_rumour(own))
+    return frozenset(story.id for story in unwanted)
 
 
 def _number(event_ids: Iterable[str]) -> dict[str, int]:

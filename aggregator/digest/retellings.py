@@ -1,6 +1,7 @@
 """Finds the stories that add nothing to another's headline, so that the linked name of their outlet is enough.
 
-Being in the same event doesn't show that: a libel case and a photo can be one event.
+Being in the same event doesn't show that: a libel case and a photo can be one event. Nor does sharing most words,
+because a single one tells "wins libel case" from "loses libel case".
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -12,8 +13,6 @@ from aggregator.model import Story
 from aggregator.ranking.developments import is_denial, is_reversal
 from aggregator.ranking.headline import topic_words
 from aggregator.text.printable import comparison_key
-
-MAX_NEW_SHARE = 0.5  # a retelling's headline has a smaller share of new words, apart from names
 
 
 def group_retellings(stories: Iterable[Story], essential_ids: Collection[str], zone: ZoneInfo) -> list[list[Story]]:
@@ -41,11 +40,13 @@ def _retells(story: Story, group: Sequence[Story], zone: ZoneInfo) -> bool:
         return False
     if is_reversal(story.title) != is_reversal(first.title) or not set(story.happenings) <= set(first.happenings):
         return False
-    if not _list_headline_people(story) <= _list_headline_people(first):
+    people = _list_headline_people(story)
+    if people != _list_headline_people(first)[: len(people)]:  # their order tells who sues whom
         return False
     words = topic_words(story)
-    return len(words - topic_words(first)) < MAX_NEW_SHARE * len(words)
+    return bool(words) and words <= topic_words(first)
 
 
-def _list_headline_people(story: Story) -> set[str]:
-    return {mention.person for mention in title_mentions(story)}
+def _list_headline_people(story: Story) -> list[str]:
+    mentions = sorted(title_mentions(story), key=lambda mention: mention.start)
+    return list(dict.fromkeys(mention.person for mention in mentions))

@@ -88,7 +88,7 @@ def _list_clips(edition: Edition, event_story_ids: Collection[str]) -> Iterator[
         yield from (("overnight", line.person.name, clip) for clip in line.overnight)
         yield from (("clips", line.person.name, clip) for clip in line.clips or ())
     for line in edition.roster:
-        listed_ids = {*event_story_ids, *(clip.id for clip in line.shown_mentions)}
+        listed_ids = {*event_story_ids, *(clip.id for clip in (*line.shown_mentions, *line.unsure_mentions))}
         yield from (("mentions", line.person.name, clip) for clip in line.mentions if clip.id in listed_ids)
 
 

@@ -118,12 +118,24 @@ def test_another_headline_of_the_same_event_is_a_line_with_its_outlet_and_time(a
 
 
 def test_a_retelling_of_the_same_day_shrinks_to_its_outlet(agency):
-    retelling = make_news("pier", f"{STAR} buys a ferry at last", at=NOON + HOUR)
+    retelling = make_news("pier", f"{STAR} Buys Ferry", at=NOON + HOUR)
     agency.add_event(FERRY, retelling, make_news("dock", FERRY.title, at=NOON + 2 * HOUR))
     part = under(STAR, agency.read())
-    assert part.count("buys a ferry") == 1
+    assert part.lower().count("buys") == 1
     assert list_linked([FERRY, retelling], part) == [FERRY, retelling]
     assert "Also in [" in part
+
+
+@pytest.mark.parametrize(
+    "titles",
+    [
+        (f"{STAR} wins libel case against the evening paper", f"{STAR} loses libel case against the evening paper"),
+        (f"{STAR} invites {STRANGER} to the ferry", f"{STRANGER} invites {STAR} to the ferry"),
+    ],
+)
+def test_a_headline_with_one_other_word_or_another_order_of_people_is_no_retelling(agency, titles):
+    agency.add_event(make_news("dock", titles[0]), make_news("pier", titles[1], at=NOON + HOUR))
+    assert [title for title in titles if f"[{title}]" in under(STAR, agency.read())] == list(titles)
 
 
 def test_a_retelling_gets_its_line_back_if_it_is_retracted(agency):
@@ -140,7 +152,12 @@ def test_the_stories_beyond_twelve_lines_are_counted_and_linked(agency):
     assert part.count("**[") == 8
     assert count_lines(part) == 12
     link = re.search(r"^9 more stories\. \[All stories\]\((.*)\)$", part, re.M)[1]
-    assert parse_qs(urlsplit(link).query)["q"] == ["celebrity:tamsin-orrery"]
+    assert parse_qs(urlsplit(link).query) == {
+        "q": ["celebrity:tamsin-orrery"],
+        "copies": ["true"],
+        "since": ["2026-11-20T00:00Z"],
+        "until": ["2026-11-21T00:00Z"],
+    }
     assert "29 stories, " in agency.read()
 
 
@@ -236,6 +253,7 @@ def test_a_digest_with_only_a_retelling_is_sent_and_one_with_only_the_night_is_n
     agency.add(first, make_news("night", FERRY.title, at=NIGHT))
     agency.digest(FRIDAY - DAY)
     assert agency.digest().is_empty
+    assert "watch" not in agency.read()
     agency.add_event(first, make_news("tie2", first.title))
     (sent,) = agency.send()
     assert sent["events"] == []
@@ -258,6 +276,32 @@ def test_rumours_stay_out_if_the_reader_wants_none(agency):
     agency.settings["digest_rumours"] = False
     assert rumour.url not in agency.read("json").partition('"roster"')[2]
     assert f"left out: {SMALL}." in agency.read()
+
+
+def test_a_rumour_stays_in_if_a_mention_in_its_event_is_on_the_record(agency):
+    rumour = with_evidence(make_news("mill", f"{SMALL} sells the mill"), "unnamed_source", "A source says so.")
+    buyer = make_news("buyer", f"{STRANGER} buys the mill", f"It was that of {SMALL}.")
+    agency.add_event(rumour, with_evidence(buyer, "on_record", "“It is mine,” he said.", STRANGER))
+    agency.settings["digest_rumours"] = False
+    assert rumour.url in under(SMALL, agency.read())
+
+
+def test_stories_that_print_a_name_without_its_tag_are_linked_or_counted_under_no_name(agency):
+    stories = [replace(story, people=(), mentions=()) for story in make_many(14, "A", f"{STAR} was at the door.")]
+    agency.add(FERRY, *stories)
+    agency.ask(f'"{STAR}" OR "{SMALL}"')
+    part = under("Also", agency.read())
+    assert len(list_linked(stories, part)) == 12
+    assert "2 more stories." in part
+
+
+def test_an_editors_tag_on_major_news_of_the_night_reaches_the_file(agency):
+    death = make_news("quay", f"{STRANGER} dies at 80", f"{STAR} knew him.", NIGHT, happenings=("death",))
+    agency.add(FERRY, death)
+    path = agency.write()
+    assert f"### {MENTIONED}" in path.read_text("utf-8")
+    agency.correct("add-person", death, SMALL)
+    assert f"### {SMALL}\n\n- [{death.title}]" in path.read_text("utf-8")
 
 
 def test_the_table_has_a_row_for_each_name_with_the_time_in_the_last_columns(agency):
