@@ -1,6 +1,7 @@
 """Whose fault each reason in `reasons.py` and `failures.py` is. Unlike those, this module does not load Scrapy."""
 
 import re
+from collections.abc import Iterable
 
 PAUSED = "left alone"  # the host has asked for a pause
 # What a machine without a network sees. Behind the login page of a hotel's network it is "tls".
@@ -18,3 +19,8 @@ REDIRECT_LOOP = "redirect loop"
 LINK_FAULTS = frozenset(
     {"http 404", "http 410", "robots", "search=no", "forbidden address", "too large", REDIRECT_LOOP}
 )
+
+
+def is_server_down(reasons: Iterable[str]) -> bool:
+    """Whether all the reasons for which a site's sources have failed say that its server is overloaded or down."""
+    return all(SERVER_FAILURE.fullmatch(reason) for reason in reasons)

@@ -8,7 +8,8 @@ from zoneinfo import ZoneInfo
 
 from aggregator.drops import LENGTH_RULE, Consent, EmptyPage, LoginWall, NoText, SoftError
 from aggregator.errors import BLOCKED_STATUSES
-from aggregator.fetch.reason_groups import NETWORK_FAILURES, PAUSED, SERVER_FAILURE
+from aggregator.fetch.reason_groups import NETWORK_FAILURES, PAUSED, is_server_down
+from aggregator.fetch.reason_groups import SERVER_FAILURE as SERVER_FAILURE  # for programs of earlier releases
 from aggregator.operations.crawl_counts import PAGE_FAULTS, CrawlCounts
 from aggregator.text.counts import pluralize
 
@@ -145,8 +146,7 @@ def _status_of_pages(counts: CrawlCounts) -> SiteStatus | None:
 
 def _status_without_sources(reasons: set[str]) -> SiteStatus:
     """Return the status of a site whose feeds, sitemaps and listings all failed for these reasons."""
-    is_overloaded = all(SERVER_FAILURE.fullmatch(reason) for reason in reasons)
-    return "busy" if is_overloaded else _failure_status(reasons, "no sources")
+    return "busy" if is_server_down(reasons) else _failure_status(reasons, "no sources")
 
 
 def _has_only_rechecks(counts: CrawlCounts) -> bool:

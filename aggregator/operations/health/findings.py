@@ -1,10 +1,11 @@
 """The health checks of a site. Each says that a problem is present or absent, or says nothing if it can't tell."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
+from aggregator.fetch.reason_groups import PAUSED, is_server_down
 from aggregator.index.base import ValueBucket
 from aggregator.operations.crawl_history import CrawlHistory, CrawlSummary
 from aggregator.operations.health.incident import Cause
@@ -18,6 +19,8 @@ MAX_BLOCKED_SHARE = 0.5  # of the requests
 MIN_REQUESTS = 4  # in a crawl, for its blocked share to mean anything
 BASELINE_DAYS = 28  # from which a site's usual rate of stories is computed
 MIN_MISSING_STORIES = 5.0  # for a silence; by chance that happens once in 150 times
+SERVER_IS_DOWN = "no feed, sitemap or listing could be read, because its server is overloaded or down"
+_REASON_TEXTS = {"robots unreachable": "an error status for robots.txt", PAUSED: "it has asked for a pause"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,8 +129,16 @@ def _check_all_sources(site: str, crawls: Sequence[CrawlSummary]) -> Iterator[He
     elif len(all_failed) == FAILED_CRAWLS and all(all_failed):
         if all(set(crawl.discovery_failed) == {"tls"} and not crawl.counts.get("fetched") for crawl in crawls):
             return  # the incident "certificate" is open, and has the right advice
-        reasons = ", ".join(sorted(crawls[-1].discovery_failed))
-        yield HealthFinding(site, "unreachable", True, f"no feed, sitemap or listing could be read: {reasons}")
+        yield HealthFinding(site, "unreachable", True, _describe_unreachable(crawls[-1].discovery_failed))
+
+
+def _describe_unreachable(reasons: Collection[str]) -> str:
+    opening = SERVER_IS_DOWN if is_server_down(reasons) else "no feed, sitemap or listing could be read"
+    return f"{opening}: {_format_reasons(reasons)}"
+
+
+def _format_reasons(reasons: Collection[str]) -> str:
+    return ", ".join(_REASON_TEXTS.get(reason, reason) for reason in sorted(reasons))
 
 
 def _check_single_sources(site: str, crawls: Sequence[CrawlSummary]) -> Iterator[HealthFinding]:
@@ -135,7 +146,7 @@ def _check_single_sources(site: str, crawls: Sequence[CrawlSummary]) -> Iterator
     if failures and not failures[-1]:
         yield HealthFinding(site, "source", False, "all its sources can be read again")
     elif len(failures) == FAILED_CRAWLS and all(failures):
-        reasons = ", ".join(sorted(crawls[-1].discovery_failed))
+        reasons = _format_reasons(crawls[-1].discovery_failed)
         total = failures[-1] + crawls[-1].counts["sources"]
         detail = f"{failures[-1]} of its {total} feeds, sitemaps and listings fail: {reasons}"
         yield HealthFinding(site, "source", True, detail)

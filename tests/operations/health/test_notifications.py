@@ -2,6 +2,7 @@
 
 import json
 import socket
+from collections import Counter
 from datetime import timedelta
 from email import message_from_bytes
 from pathlib import Path
@@ -15,7 +16,9 @@ from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.index import Index
+from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.health import check_and_notify, check_health, send_notifications
+from aggregator.operations.health.notifications import build_notification
 from tests.support.site_health import HEALTHY, NOW, make_failing_crawl, record_crawls
 
 HOUR = timedelta(hours=1)
@@ -52,6 +55,30 @@ def test_incidents_that_open_together_share_one_notification(index: Index, confi
     (notification,) = read_notifications(config)
     assert notification["subject"] == "a: robots incident opened, and 2 more"
     assert [incident["site"] for incident in notification["incidents"]] == ["a", "b", "c"]
+
+
+def notify_of_failed_sources(index: Index, reason: str) -> str:
+    """Return the text of the notification after three crawls in which all sources have failed for a reason."""
+    record_crawls(index, *[CrawlCounts(discovery_failed=Counter([reason]))] * 3)
+    return build_notification(check_health(index, NOW).opened).text
+
+
+@pytest.mark.parametrize(
+    ("reason", "words"), [("http 503", "http 503"), ("robots unreachable", "an error status for robots.txt")]
+)
+def test_a_server_error_is_not_blamed_on_changed_urls(index: Index, reason: str, words: str) -> None:
+    text = notify_of_failed_sources(index, reason)
+    assert f"its server is overloaded or down: {words}. What to do: only the outlet can repair it" in text
+    assert "URLs" not in text
+
+
+def test_a_source_that_is_gone_may_have_a_new_url(index: Index) -> None:
+    assert "http 404. What to do: its URLs may have changed" in notify_of_failed_sources(index, "http 404")
+
+
+@pytest.mark.parametrize("reason", ["http 503", "http 404"])
+def test_the_command_in_a_notification_names_the_site(index: Index, reason: str) -> None:
+    assert "`aggregator sites check quaystreet`" in notify_of_failed_sources(index, reason)
 
 
 def test_a_failed_notification_is_retried_with_its_original_time(index: Index, config: Config, tmp_path: Path) -> None:
