@@ -152,7 +152,7 @@ def name_rosters(report: CoverageReport, names: Sequence[str], gazetteer: Gazett
     """Return the report with the names of these rosters, if it has a section for nobody but their members."""
     members = {get_roster_name(gazetteer, name): list_members(gazetteer, name) for name in names}
     member_ids = {member.id for roster in members.values() for member in roster}
-    if member_ids != {person.id for person in report.people}:
+    if member_ids != {person.id for person in report.people if person.kind != "search"}:
         return report
     return replace(report, rosters=tuple(sanitize(name) for name in members if members[name]))
 

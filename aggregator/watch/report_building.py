@@ -4,9 +4,9 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import cached_property
 
-from aggregator.index import Index
+from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
-from aggregator.query.nodes import Everything, Node
+from aggregator.query.nodes import Everything, Node, all_of
 from aggregator.query.rosters import find_rosters
 from aggregator.report import CoverageReport, build_report
 from aggregator.report.building import EVERYTHING, MAX_NAMES, MAX_PEOPLE, ReportSubject, name_rosters
@@ -15,6 +15,7 @@ from aggregator.text.days import Clock
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.queries import WatchQuery, WatchQueryParser
 from aggregator.watch.report_names import (
+    build_rest,
     find_condition,
     list_names,
     list_printed_subjects,
@@ -44,7 +45,8 @@ class WatchReportBuilder:
         """
         names = list_names(replace(self._typed_query, node=self.query), self.gazetteer)
         has_members = any(not roster.is_empty for roster in find_rosters(self.query))
-        if has_members or len(names) > MAX_PEOPLE:
+        is_by_name = has_members or len(names) > MAX_PEOPLE
+        if is_by_name:
             subjects, limit = names, MAX_NAMES
             condition = find_condition(self.query, subjects, self.gazetteer)
         else:  # the members of a group have sections of their own, if there is room
@@ -53,7 +55,8 @@ class WatchReportBuilder:
             condition = EVERYTHING if only_lists_people(self.query) else self.query
         if not 0 < len(subjects) <= limit:
             return self.build_total(report_day)
-        report = self._build(subjects, report_day, condition, limit)
+        rest = self._find_rest(subjects, report_day) if is_by_name else []
+        report = self._build([*subjects, *rest], report_day, condition, limit + len(rest))
         report = name_rosters(report, [roster.name for roster in find_rosters(self.query)], self.gazetteer)
         if isinstance(condition, Everything):
             return report
@@ -71,6 +74,15 @@ class WatchReportBuilder:
     def description(self) -> str:
         """What the watch looks for, in words."""
         return describe_query(self.index, self._parser, self.watch.query, self._clock)
+
+    def _find_rest(self, subjects: list[ReportSubject], report_day: date) -> list[ReportSubject]:
+        """Return a subject for the stories of the period that the query matches without any of its names, if any."""
+        if only_lists_people(self.query):
+            return []
+        rest = build_rest(self.query, subjects, self.gazetteer)
+        period = find_report_period(self.watch, report_day, self._clock)
+        response = self.index.search(Search(all_of(rest.query, period), limit=0))
+        return [rest] if response.total else []
 
     def _build(self, subjects: list[ReportSubject], report_day: date, condition: Node, limit: int) -> CoverageReport:
         period = find_report_period(self.watch, report_day, self._clock)

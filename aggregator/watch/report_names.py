@@ -10,21 +10,25 @@ from aggregator.query.nodes import (
     Exact,
     InRoster,
     Node,
+    Not,
     Or,
     Phrase,
     Preferring,
     Weighted,
     all_of,
+    any_of,
     conditions,
     without_preferences,
 )
 from aggregator.query.rosters import find_rosters, without_members
-from aggregator.query.unknown_names import find_unknown_names
+from aggregator.query.unknown_names import find_unknown_names, match_name_as_printed
 from aggregator.report.building import ReportSubject, UnknownName
 from aggregator.report.subjects import Topic, find_topic, member_subject, title_topic, whole_group
 from aggregator.search.lookup import resolve_names
 from aggregator.watch.queries import WatchQuery
 from aggregator.watch.scope import WatchScope
+
+REST_NAME = "Other matching stories"
 
 
 def report_people(query: Node, gazetteer: Gazetteer) -> tuple[str, ...]:
@@ -64,6 +68,13 @@ def find_condition(query: Node, subjects: Sequence[ReportSubject], gazetteer: Ga
     needed = {leaf for subject in subjects for leaf in _list_own_leaves(subject, gazetteer)}
     parts = conditions(without_preferences(query))
     return all_of(*(part for part in parts if not needed.issubset(_list_alternatives(part))))
+
+
+def build_rest(query: Node, subjects: Sequence[ReportSubject], gazetteer: Gazetteer) -> Topic:
+    """Return a subject for the stories of a query that name none of its subjects, as "NAMES OR wedding" has them."""
+    named = [leaf for subject in subjects for leaf in _list_own_leaves(subject, gazetteer)]
+    named += (match_name_as_printed(subject.name) for subject in subjects if isinstance(subject, UnknownName))
+    return Topic("search", REST_NAME, REST_NAME, "", all_of(without_preferences(query), Not(any_of(named))))
 
 
 def only_lists_people(query: Node) -> bool:

@@ -235,3 +235,13 @@ def test_a_long_list_whose_sections_are_too_large_goes_with_its_table(
     (message,) = preview(subscriber.index, subscriber.config, MONDAY)
     for body in (message.text, message.html):
         assert ("All together" in body, "too many for a mail" in body, f"{AMOS} sings" in body) == (True, True, False)
+
+
+@pytest.mark.parametrize("names", ["roster:Clients", " OR ".join(f'celebrity:"{name}"' for name in ARTISTS)])
+def test_the_stories_that_a_watch_finds_besides_its_names_get_a_row(any_subscriber: Subscriber, names: str) -> None:
+    any_subscriber.watch(query=f"{names} OR drums", pace="weekly")
+    any_subscriber.check(MONDAY)
+    (message,) = any_subscriber.messages()
+    report = message["report"]
+    assert count_stories(report["by_name"])["Other matching stories"] == 1
+    assert report["together"]["totals"]["stories"] == report["people"][0]["totals"]["stories"] == 2

@@ -14,6 +14,7 @@ from aggregator.schedule.work.digests import NotSent, write_and_send
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.checks import preview
 from aggregator.watch.chosen_people import list_chosen
+from aggregator.watch.digests import DigestService
 from aggregator.watch.following import followed_people
 from aggregator.watch.skipping import skip_news
 from tests.support.backends import temporary_index
@@ -123,3 +124,32 @@ def test_the_general_digest_does_not_follow_the_members(subscriber: Subscriber, 
     assert followed_people(subscriber.index, parser) == {"clara-vossberg"}
     assert followed_people(subscriber.index, parser, replace(watch, name="other")) == {"clara-vossberg"}
     assert followed_people(subscriber.index, parser, watch) == {"amos-teague", "clara-vossberg"}
+
+
+def test_a_digest_that_was_written_follows_a_change_of_its_roster_until_it_is_sent(
+    subscriber: Subscriber, config: Config
+) -> None:
+    join_roster(config.people_file, AMOS)
+    watch = subscriber.watch(query="roster:Clients", pace="digest")
+
+    def list_headlines() -> list[str]:
+        digest = DigestService(subscriber.index, config, NEXT_MORNING).get_digest(NOON.date(), watch)
+        return [event.lead.title for event in digest.edition.events]
+
+    assert list_headlines() == [f"{AMOS} sings"]
+    join_roster(config.people_file, CASPAR)
+    leave_roster(config.people_file, AMOS)
+    write_and_send(subscriber.index, config, NEXT_MORNING)
+    assert [message["subject"] for message in subscriber.messages()] == [f"{CASPAR} bakes"]
+    join_roster(config.people_file, AMOS)
+    assert list_headlines() == [f"{CASPAR} bakes"]
+
+
+def test_a_member_who_is_no_longer_listed_is_a_fault(subscriber: Subscriber, config: Config) -> None:
+    write_people(config.people_file, ["Nobody Listed"])
+    join_roster(config.people_file, AMOS, "Nobody Listed")
+    write_people(config.people_file)
+    subscriber.watch(query="roster:Clients")
+    (fault,) = subscriber.check().faults
+    assert "nobody-listed is on the roster 'Clients', but no longer in the list of people" in fault
+    assert subscriber.titles() == [[f"{AMOS} sings"]]

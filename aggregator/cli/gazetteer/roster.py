@@ -15,6 +15,7 @@ from aggregator.people.gazetteer.changes.roster_plan import RosterEditor, Roster
 from aggregator.people.gazetteer.rosters import (
     EmptyRoster,
     describe_empty_roster,
+    describe_lost_members,
     find_member,
     list_members,
     normalize_roster_name,
@@ -91,9 +92,8 @@ def _print_rosters(gazetteer: Gazetteer) -> None:
 
 
 def _print_members(editor: RosterEditor, gazetteer: Gazetteer) -> None:
-    for member_id in editor.member_ids:
-        if find_member(gazetteer, member_id) is None:
-            print_message(sanitize(f"{member_id} is no longer in the list of people; add them again, or use --remove"))
+    for message in describe_lost_members(gazetteer, editor.roster.name):
+        print_message(sanitize(message))
     for member in require_members(gazetteer, editor.roster.name):
         mark = " (retired)" if member.id in gazetteer.retired else ""
         print_lines([f"{sanitize(member.id)}  {sanitize(member.name)}{mark}"])

@@ -18,7 +18,7 @@ from aggregator.people.gazetteer.entry import (
 )
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.notation import slug
-from aggregator.people.gazetteer.rosters import list_members
+from aggregator.people.gazetteer.rosters import describe_lost_members, list_members
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import LANGUAGES
 
@@ -48,6 +48,7 @@ def find_problems(gazetteer: Gazetteer, today: date) -> tuple[str, ...]:
         for roster in gazetteer.rosters.values()
         if len(list_members(gazetteer, roster.name)) > MAX_ROSTER_MEMBERS
     )
+    problems.extend(problem for name in gazetteer.rosters for problem in describe_lost_members(gazetteer, name))
     return tuple(problems)
 
 

@@ -83,6 +83,14 @@ def list_tags(members: Iterable[RosterMember]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(id for member in members for id in member.ids))
 
 
+def describe_lost_members(gazetteer: Gazetteer, name: str) -> list[str]:
+    """Return a message for each member who has left the list of people, as when their import was undone."""
+    roster = gazetteer.rosters.get(key(name), Roster(name))
+    lost_ids = (id for id in roster.members if find_member(gazetteer, id) is None)
+    advice = "add them again, or use `aggregator people roster ROSTER --remove ID`"
+    return [f"{id} is on the roster {roster.name!r}, but no longer in the list of people; {advice}" for id in lost_ids]
+
+
 def describe_empty_roster(gazetteer: Gazetteer, name: str) -> str:
     """Return the message for a roster without members. It names the other rosters, so it is not for the public."""
     others = sorted(roster.name for roster in gazetteer.rosters.values() if key(roster.name) != key(name))

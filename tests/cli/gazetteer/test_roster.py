@@ -115,7 +115,10 @@ def test_a_deleted_person_is_named_and_does_not_cost_the_others(run: CliRunner, 
     write_people(people_file, [NEWCOMER])
     run("people", "roster", "Clients", "--add", AMOS, "--add", NEWCOMER)
     write_people(people_file)
-    assert "wilma-dorsetti is no longer in the list" in run("people", "roster", "Clients").stderr
+    assert (
+        "wilma-dorsetti is on the roster 'Clients', but no longer in the list"
+        in run("people", "roster", "Clients").stderr
+    )
     assert list_names(run) == [AMOS]
     assert "left: wilma-dorsetti" in run("people", "roster", "Clients", "--remove", "wilma-dorsetti").stdout
 
@@ -177,3 +180,17 @@ def test_a_restored_project_has_its_rosters(project: Path, tmp_path: Path, small
     (restored := tmp_path / "restored").mkdir()
     run_in_subprocess(restored, "restore", str(tmp_path / "backups"))
     assert run_in_subprocess(restored, "people", "roster", "Clients").stdout == f"wilma-dorsetti  {NEWCOMER}\n"
+
+
+def test_the_file_of_a_digest_is_named_after_its_roster(run: CliRunner, tmp_path: Path) -> None:
+    import_rows(run, tmp_path, *ARTISTS)
+    assert run("digest", "--celebrity", "roster:Clients").stdout.rstrip().endswith("-roster-clients.html")
+
+
+def test_an_import_is_not_undone_while_another_roster_has_one_of_its_people(run: CliRunner, tmp_path: Path) -> None:
+    import_rows(run, tmp_path, f"{NEWCOMER},singer")
+    run("people", "roster", "Tour", "--add", NEWCOMER)
+    result = run("people", "undo", "1")
+    assert result.returncode
+    assert "is on the roster 'Tour'" in result.stderr
+    assert list_names(run) == [NEWCOMER]
