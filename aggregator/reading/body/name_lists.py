@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from itertools import islice
 
 from aggregator.reading.body.other_stories import MIN_PROSE_WORDS, READ_MORE, TEASER_LINK_DENSITY
 from aggregator.reading.byline.name_kinds import PARTICLES, has_given_name, is_common_words, is_person
@@ -19,14 +18,14 @@ def find_linked_names(blocks: Sequence[Block]) -> list[Block]:
     """Return the items with a linked name in the lists that are part of a text, unlike menus, tags and teasers."""
     indexes_by_list: defaultdict[DomNode, list[int]] = defaultdict(list)
     for index, block in enumerate(blocks):
-        item = next((node for node in islice(block.node.path(), 2) if node.tag == "li"), None)
-        if item and item.parent and item.block_count == 1:
+        item = block.node if block.node.tag == "li" else block.node.parent
+        if item and item.tag == "li" and item.parent and item.block_count == 1:
             indexes_by_list[item.parent].append(index)
     names: list[Block] = []
     for box, indexes in indexes_by_list.items():
         items = [blocks[index] for index in indexes]
         preceding = blocks[max(0, indexes[0] - 2) : indexes[0]]
-        if _follows_paragraph(box, preceding) and _is_own_list(items, preceding[-1]):
+        if box.link_words and _follows_paragraph(box, preceding) and _is_own_list(items, preceding[-1]):
             names += (item for item in items if item.link_density and _links_only_names(item))
     return names
 

@@ -5,7 +5,7 @@ The items of a list and the entries of a live blog may have such headings too. I
 
 import re
 from collections.abc import Sequence
-from itertools import islice
+from itertools import dropwhile, islice
 
 from lxml import html
 
@@ -50,10 +50,9 @@ def find_next_headline(root: html.HtmlElement, heading: html.HtmlElement | None)
 def _find_twins(root: html.HtmlElement, heading: html.HtmlElement) -> list[html.HtmlElement]:
     """Return the later <h1> elements that have the headline's first class, and another text."""
     style, headline = heading.get("class", "").split()[:1], heading.text_content().split()
-    headings = list(root.iter("h1"))
-    if not style or ANY_HEADING_CLASS.fullmatch(style[0]) or heading not in headings:
+    if not style or ANY_HEADING_CLASS.fullmatch(style[0]):
         return []
-    later = headings[headings.index(heading) + 1 :]
+    later = dropwhile(lambda other: other is not heading, root.iter("h1"))
     alike = (other for other in later if other.get("class", "").split()[:1] == style)
     return [other for other in alike if other.text_content().split() not in ([], headline)]
 

@@ -78,10 +78,9 @@ def find_teasers(outside: Sequence[Block], kept: set[DomNode], url: str = "") ->
             contents[node].append(block)
     link_counts: Counter[DomNode] = Counter()
     for link in filter(_is_teaser_link, outside):
-        if _links_off_site(link, url):
-            continue
         boxes = (node for node in link.node.path() if node in contents)
-        if box := next((box for box in boxes if any(map(_is_prose, contents[box]))), None):
+        box = next((box for box in boxes if any(map(_is_prose, contents[box]))), None)
+        if box and not _links_off_site(link, url):
             link_counts[box] += 1
     rows = Counter((box.parent, box.tag) for box in link_counts if box.tag in CARD_TAGS)
     teasers = {box for box in link_counts if rows[box.parent, box.tag] >= MIN_TEASERS}

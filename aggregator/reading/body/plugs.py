@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from aggregator.reading.markup.blocks import count_words
-from aggregator.text.boilerplate import NEWS_CLAUSE, PLUG
+from aggregator.text.boilerplate import NEWS_CLAUSE, PLUG, PLUG_VERB
 from aggregator.text.sentences import sentence_spans
 
 CLOSING_LINES = 3  # a credit or a link may follow the plug
@@ -18,7 +18,8 @@ def remove_plugs(lines: Sequence[str]) -> list[str]:
     body = list(lines)
     for index in range(max(0, len(lines) - CLOSING_LINES), len(lines)):
         is_quoted = index > 0 and lines[index - 1].endswith(":")
-        if not is_quoted and not lines[index].startswith(("-", "|")):
+        may_have_plug = PLUG_VERB.search(lines[index].lower())  # few lines need to be split into sentences
+        if may_have_plug and not is_quoted and not lines[index].startswith(("-", "|")):
             body[index] = _without_plugs(lines[index])
     return [line for line in body if line]
 

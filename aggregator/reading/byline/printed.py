@@ -109,14 +109,15 @@ def labelled_bylines(
 
 def is_author_markup(element: html.HtmlElement) -> bool:
     """Whether an attribute marks an element as a byline, or links to an author's page."""
-    if not _has_marker(" ".join(element.values())):  # true of nearly all elements, and quicker than the rest
+    all_values = element.values()
+    if not all_values or not _has_marker(" ".join(all_values)):  # as for nearly all elements
         return False
     values = (SLUG.sub("", value) if _may_have_slug(element, name) else value for name, value in element.items())
     return _has_marker(OTHER_WORDS.sub("", " ".join(values)))
 
 
 def _has_marker(text: str) -> bool:
-    return text != "" and (any(map(text.__contains__, AUTHOR_MARKERS)) or WRITER_MARKER.search(text) is not None)
+    return any(map(text.__contains__, AUTHOR_MARKERS)) or WRITER_MARKER.search(text) is not None
 
 
 def _may_have_slug(element: html.HtmlElement, attribute: str) -> bool:
