@@ -177,9 +177,9 @@ def test_a_teaser_may_name_its_own_site():
 @pytest.mark.parametrize(
     "box",
     [
-        "<ul><li><article><h3>{}</h3><div class='entry-summary'><p>{}</p></div></article></li></ul>",
-        "<div class='related'><h2>More like this</h2><div><h3>{}</h3><p>{}</p></div></div>",
+        "<ul><li><article><h3>{}</h3><div class='entry-summary'><p>{}</p><p>By Ida</p></div></article></li></ul>",
+        "<div class='related'><h2>More like this</h2><h3>{}</h3><div><p>{}</p><p>By Ida</p></div></div>",
     ],
 )
 def test_a_single_teaser_stays_out_if_its_markup_says_what_it_is(box):
-    assert read_body(POSTS["article"] + make_teasers(box, count=1, sentences=3)) == TEXT
+    assert read_body(POSTS["article"] + make_teasers(box, count=1, sentences=5)) == TEXT
