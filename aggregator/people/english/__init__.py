@@ -114,7 +114,13 @@ PARLIAMENT_TITLES = _LISTS.words("PARLIAMENT_TITLES")
 """Titles of members of a parliament, which stand before or after the name. Unlike the other lists, it has capitals."""
 
 CRIME_PHRASES = _LISTS.words("CRIME_PHRASES")
-"""Words that say that somebody is suspected or guilty of a crime."""
+"""Words that say that their subject is suspected or guilty of a crime."""
+
+ARREST_VERBS = _LISTS.words("ARREST_VERBS")
+"""Verbs whose object is suspected or guilty of a crime."""
+
+AUXILIARY_VERBS = _LISTS.words("AUXILIARY_VERBS")
+"""Verbs that may stand between a person and what happened to them: "has been"."""
 
 APPOSITION_STOP_WORDS = _LISTS.words("APPOSITION_STOP_WORDS")
 """Words that end an apposition before it names an occupation."""
