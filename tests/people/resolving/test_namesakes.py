@@ -118,7 +118,16 @@ def test_somebody_who_is_listed_by_name_alone_does_not_get_a_strangers_crime(tit
 
 
 @pytest.mark.parametrize(
-    "words", ["Labour MP NAME", "NAME MP", "NAME, the Labour MP for Ely,", "NAME, MP for Ely,", "Green MSP NAME"]
+    "words",
+    [
+        "Labour MP NAME",
+        "Labour MP Sir NAME",
+        "NAME MP",
+        "NAME, the Labour MP for Ely,",
+        "NAME, Labour MP for Ely,",
+        "NAME, MP for Ely,",
+        "Green MSP NAME",
+    ],
 )
 def test_a_member_of_parliament_is_not_a_projects_own_singer(words: str) -> None:
     body = f"{words} wants more buses."
@@ -140,6 +149,12 @@ def test_a_member_of_parliament_is_not_a_projects_own_singer(words: str) -> None
 )
 def test_a_title_that_is_not_attached_to_the_name_says_nothing(text: str) -> None:
     assert is_tagged("", text, ("singer",))
+
+
+def test_a_title_does_not_take_a_story_about_the_persons_own_work() -> None:
+    assert is_tagged("Pop star turned MP NAME releases album", "NAME will release an album in May.", ("singer",))
+    assert is_tagged("Star turned MP NAME returns to soap", "", ("actor",))
+    assert is_tagged("NAME joins drama", "NAME, the Tory MP in Tides, has joined the cast of a new film.", ("actor",))
 
 
 def test_a_touchdown_is_no_title() -> None:
