@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Set
+from itertools import islice
 
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND, Entry
@@ -10,12 +11,15 @@ from aggregator.people.matching.meanings import Meanings
 from aggregator.people.matching.names import given_name, surname
 from aggregator.people.resolving.bands import NAMED_BAND_RULE
 from aggregator.people.resolving.passage import StoryPassage
+from aggregator.people.resolving.short_names import check_short_name, find_occurrences
 from aggregator.people.resolving.state import StoryState
 from aggregator.people.spelling.fold import key
 
 CONFIDENCE = 0.9
+MAX_COMPARED_OCCURRENCES = 50  # in the text, for one word in the headline
 
 _WORD = re.compile(r"\S+")
+_PAIR = re.compile(r"(\w+) (?:and )?(\w+)")  # folding removes "&"
 
 
 def iter_name_parts(passage: StoryPassage, hit: NameHit) -> Iterator[NameHit]:
@@ -32,6 +36,7 @@ def tag_people_in_band_name(
     """Tag the people whom an accepted name of a band names.
 
     They share the band's words, as a couple shares its nickname, so what a headline says of the band holds for them.
+    A pair of words in another spelling than the band's stays free for the people whose short names they are.
     """
     parts = {part.name for part in iter_name_parts(passage, hit)} - passage.rules.FUNCTION_WORDS
     members = gazetteer.members(band_id)
@@ -43,6 +48,40 @@ def tag_people_in_band_name(
         person_ids.update(other for other in story.identified_ids if surname(gazetteer.person(other).name) in parts)
     people = [person_id for person_id in person_ids if BAND not in gazetteer.person(person_id).occupations]
     story.add_mention(passage, hit, sorted(people), NAMED_BAND_RULE, CONFIDENCE)
+    if _split_respelled_pair(hit, gazetteer.entries[band_id]):
+        story.release(passage, hit)
+
+
+def is_pair_of_strangers(
+    story: StoryState, hit: NameHit, band_id: str, gazetteer: Gazetteer, meanings: Meanings
+) -> bool:
+    """Whether the text shows that "Fenn and Reed" in the headline are two other people, and not the duo Fenn & Reed.
+
+    It does if it has both words only in longer names, and neither names a member nor speaks of music.
+    """
+    words = _split_respelled_pair(hit, gazetteer.entries[band_id])
+    member_names = [key(gazetteer.person(member).name) for member in gazetteer.members(band_id)]
+    if not words or not member_names or any(map(story.contains, member_names)):
+        return False
+    if (story.rules.TOPICS["music"] - story.rules.GENERIC_TOPIC_WORDS) & story.words:
+        return False
+    return all(_is_only_in_longer_names(story.passage("body"), word, meanings) for word in words)
+
+
+def _split_respelled_pair(hit: NameHit, band: Entry) -> tuple[str, ...]:
+    """Return the two words of a name such as "Al & Bo" that is printed as "Al and Bo", or the reverse. Else none.
+
+    Any two people may be called so, and the project has not listed that spelling as the band's name.
+    """
+    printed, listed = _PAIR.fullmatch(hit.name), _PAIR.fullmatch(key(band.person.name))
+    if printed and listed and printed[0] != listed[0] and printed.groups() == listed.groups():
+        return printed.groups()
+    return ()
+
+
+def _is_only_in_longer_names(body: StoryPassage, word: str, meanings: Meanings) -> bool:
+    hits = list(islice(find_occurrences(body, word), MAX_COMPARED_OCCURRENCES))
+    return bool(hits) and all(check_short_name(body, hit, "first name", meanings) for hit in hits)
 
 
 def _has_name_among(member: Entry, names: Set[str]) -> bool:

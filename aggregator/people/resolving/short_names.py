@@ -32,8 +32,19 @@ def tag_short_names(story: StoryState, gazetteer: Gazetteer, meanings: Meanings)
         candidates = _prefer_people_to_own_bands(candidates_by_form[form], gazetteer)
         for passage in story.passages:
             for hit in find_occurrences(passage, form):
-                if story.is_available(passage, hit) and _may_be_short_form(passage, hit, candidates, gazetteer):
-                    _resolve_short_name(story, passage, hit, candidates, meanings)
+                others = _select_candidates(story, passage, hit, candidates)
+                if others and _may_be_short_form(passage, hit, others, gazetteer):
+                    _resolve_short_name(story, passage, hit, others, meanings)
+
+
+def _select_candidates(
+    story: StoryState, passage: StoryPassage, hit: NameHit, kind_by_id: dict[str, str]
+) -> dict[str, str]:
+    """Return those whom the hit may still mean. A duo's name may have left its words free, but has tagged some."""
+    if not story.is_available(passage, hit):
+        return {}
+    tagged_ids = story.people_at(passage, hit)
+    return {id: kind for id, kind in kind_by_id.items() if id not in tagged_ids}
 
 
 def _prefer_people_to_own_bands(kind_by_id: dict[str, str], gazetteer: Gazetteer) -> dict[str, str]:

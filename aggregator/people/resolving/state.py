@@ -153,6 +153,10 @@ class StoryState:
         if reason == STRANGERS_NAME:
             self._stranger_starts[passage.field, hit.name] = hit.start
 
+    def release(self, passage: StoryPassage, hit: NameHit) -> None:
+        """Let further names use the words of a mention, which itself stays."""
+        self.claimed_offsets[passage.field].difference_update(range(hit.start, hit.end))
+
     def mentions_with_starts(self) -> tuple[tuple[Mention, int], ...]:
         """Return the mentions in the order they were added, each with its start in the folded text."""
         return tuple(zip(self._mentions, self._mention_starts, strict=True))
@@ -190,6 +194,10 @@ class StoryState:
     def is_mention(self, passage: StoryPassage, word: NameHit) -> bool:
         """Whether the word begins or ends a mention."""
         return any((passage.field, offset) in self._ids_by_boundary for offset in (word.start, word.end))
+
+    def people_at(self, passage: StoryPassage, word: NameHit) -> frozenset[str]:
+        """Return the ids of the people whose mention begins or ends with the word."""
+        return self.people_ending_at(passage, word.start) | self.people_ending_at(passage, word.end)
 
     def people_ending_at(self, passage: StoryPassage, end: int) -> frozenset[str]:
         """Return the ids of the people whose mention ends at the offset."""

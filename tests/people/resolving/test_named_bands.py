@@ -43,3 +43,27 @@ def test_a_teaser_tags_neither():
 def test_a_band_without_listed_members_leaves_people_their_stories_too(name):
     roles = list_roles(build_tagger(name, members=()), f"{name} cancel a tour", "Tamsin Orrery has lost her voice.")
     assert roles["tamsin-orrery"] == "about"
+
+
+def test_two_first_names_that_are_also_a_duo_leave_people_their_roles():
+    tagger = build_tagger("Tamsin & Caspar", members=())
+    roles = list_roles(tagger, "Tamsin and Caspar step out", "Tamsin Orrery and Caspar Wendle were seen in Ely.")
+    assert roles == {"tamsin-caspar": "about", "tamsin-orrery": "about", "caspar-wendle": "about"}
+
+
+def test_a_duo_and_its_members_are_counted_once_for_each_mention():
+    tagging = build_tagger("Orrery & Wendle").tag("A tour", "Fans of Orrery and Wendle love their album.", "en")
+    assert sorted(mention.person for mention in tagging.mentions) == ["caspar-wendle", "orrery-wendle", "tamsin-orrery"]
+
+
+@pytest.mark.parametrize("names", ["Sam Orrery and Wendle Jones", "Sam Orrery and Tom Wendle"])
+def test_two_strangers_with_the_names_of_a_duo_are_not_the_duo(names):
+    tagger = build_tagger("Orrery & Wendle")
+    assert list_roles(tagger, "Orrery and Wendle sued", f"Lawyers {names} were sued by a client.") == {}
+    assert "orrery-wendle" in list_roles(tagger, "Orrery and Wendle sued", f"{names} were sued over an album.")
+
+
+@pytest.mark.parametrize("members", [(), ("tamsin-orrery", "caspar-wendle")])
+def test_the_full_names_of_its_members_leave_a_duo_its_story(members):
+    tagger = build_tagger("Orrery & Wendle", members=members)
+    assert "orrery-wendle" in list_roles(tagger, "Orrery and Wendle sued", "Tamsin Orrery and Caspar Wendle owe rent.")
