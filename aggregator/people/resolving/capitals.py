@@ -4,6 +4,7 @@ import re
 from itertools import islice
 
 from aggregator.people.english import STATED_OCCUPATIONS
+from aggregator.people.gazetteer.own_bands import MUSIC_KINDS
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.resolving.passage import MIN_LONG_WORD_CHARS, StoryPassage
 from aggregator.people.resolving.rejections import is_capitalised_person_or_band
@@ -18,8 +19,11 @@ _REST_OF_TITLE = re.compile(r" of the [A-Z]")
 _SMALL_WORD = re.compile(rf"(?<= )[a-z]{{{MIN_LONG_WORD_CHARS},}}\b")
 
 
-def judge_capitals(story: StoryState, passage: StoryPassage, hit: NameHit) -> bool | None:
-    """Return whether the words are a name, or None if the capitals don't tell, so that other evidence must decide."""
+def judge_capitals(story: StoryState, passage: StoryPassage, hit: NameHit, has_member: bool = False) -> bool | None:
+    """Return whether the words are a name, or None if the capitals don't tell, so that other evidence must decide.
+
+    has_member: the story names a member of the band.
+    """
     if not _capitalises_every_word(passage):
         return True if _is_name_by_itself(passage, hit) else None
     if passage.field != "title":
@@ -31,12 +35,33 @@ def judge_capitals(story: StoryState, passage: StoryPassage, hit: NameHit) -> bo
     occurrences = list(
         islice(find_occurrences(body, passage.text.words[hit.start : hit.end]), MAX_COMPARED_OCCURRENCES)
     )
+    if not occurrences:
+        return _judge_headline_alone(story, passage, hit, has_member)
     capitalised = [other for other in occurrences if is_capitalised_person_or_band(body, other)]
     if not capitalised:
-        return _begins_headline(passage, hit) and not occurrences
+        return False
     next_word = passage.name_after(hit.end).name
     has_same_longer_name = all(_find_continuation(body, other) == next_word for other in capitalised)
     return True if _begins_headline(passage, hit) and not has_same_longer_name else None
+
+
+def _judge_headline_alone(story: StoryState, title: StoryPassage, hit: NameHit, has_member: bool) -> bool | None:
+    """Judge words in a headline in title case that the text doesn't repeat.
+
+    Words about music decide, except where ordinary words are likely: "After A Big Night", "Dives Into Open Water".
+    """
+    if _begins_headline(title, hit):
+        return True
+    previous_word = title.adjacent_word_before(hit.start)
+    if previous_word in title.rules.ARTICLES:
+        return False
+    is_whole_phrase = _may_be_whole_phrase(title, hit)
+    if has_member and is_whole_phrase:
+        return True
+    speaks_of_band = has_member or not story.words.isdisjoint(MUSIC_KINDS)
+    if speaks_of_band or (is_whole_phrase and previous_word not in title.rules.FUNCTION_WORDS):
+        return None
+    return False
 
 
 def _capitalises_every_word(passage: StoryPassage) -> bool:

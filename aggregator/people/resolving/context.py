@@ -64,8 +64,10 @@ def _score_conditions(
 ) -> float:
     """Score a name that the story has not identified by its capitals, its context and the occupation before it."""
     score = _score_context(meaning, passage, hit, story, gazetteer)
-    if IN_CAPITALS in meaning.needs and (is_name := judge_capitals(story, passage, hit)) is not None:
-        return max(score, 1.0) if is_name else 0.0
+    if IN_CAPITALS in meaning.needs:
+        has_member = any(gazetteer.members(band_id) & story.identified_ids for band_id in meaning.people)
+        if (is_name := judge_capitals(story, passage, hit, has_member)) is not None:
+            return max(score, 1.0) if is_name else 0.0
     is_one_word = " " not in hit.name
     if meaning.rule == "full name" and follows_own_occupation(passage, hit, _occupations(meaning.people, gazetteer)):
         return score + OCCUPATION_SCORE

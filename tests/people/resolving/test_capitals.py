@@ -23,6 +23,10 @@ FILLER = "It rained all day. " * 30
         ("Exclusive: Open Water Sued By Driver", "A driver wants his wages."),
         ("Former Driver Sues Open Water", "He says that Open Water owe him wages."),
         ("Former Driver Sues Open Water Over Wages", ""),
+        ("Drummer Of Open Water Dies At 61", "The band said that their drummer, who played on all three albums, died."),
+        ("Tamsin Orrery Quits Open Water", "Tamsin Orrery has had enough."),
+        ("Rockers Open Water Announce Split", "The band said that their tour and album are off."),
+        ("Label Drops Open Water", "Their third album sold badly, and so did the tour and its songs."),
         ("Why Open Water Fans Love The New Album", ""),
     ],
 )
@@ -40,6 +44,8 @@ def test_the_band_is_tagged(title, body):
         ("Open Water Swimming Club Gets A Grant", "The Open Water Swimming Club will buy a boat."),
         ("Singer Dives Into Open Water In New Music Video", "The song is from his new album."),
         ("Why Open Water Swimming Is The Craze Of The Year", ""),
+        ("Man Drowns In Open Water Near Pier", "He was found on Monday."),
+        ("Swimmers Brave Open Water", "It was cold."),
         ("Lost On The Open Water For Days", ""),
     ],
 )
