@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from itertools import groupby
 
-from aggregator.people.english import FUNCTION_WORDS, PARTICLES, PERSON_VERBS
+from aggregator.people.english import FUNCTION_WORDS, KINSHIP, PARTICLES, PERSON_VERBS, POSSESSIVES, SPEECH_OPENINGS
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import is_dictionary_word, load_vocabulary
 
@@ -17,7 +17,8 @@ MIN_ENTRIES = 3
 MAX_LINE_CHARS = 300
 MIN_PARAGRAPH_WORDS = 12  # a shorter sentence may be a note within a list
 MAX_NAME_WORDS = 4
-MAX_LABEL_WORDS = 4  # before a name: "Best actor in drama: Al Fenn"
+MAX_LABEL_WORDS = 4  # before a name, unless a colon ends them: "Best actor in drama – Al Fenn"
+MIN_CLAUSE_WORDS = 3  # fewer are a title or a part: "Her Ferry", "Mother Superior"
 MAX_OTHER_WORDS = 9  # of an entry, besides its names and quoted titles
 MAX_PLAIN_ITEM_WORDS = 5  # a longer line in which nothing is set off may be a teaser amid the list
 
@@ -26,10 +27,11 @@ _LINE = re.compile(r"[^\n]+")
 _SENTENCE_END = re.compile(r"[.!?…][\"”’')\]]{0,2}$")
 _MARKER = re.compile(r"^(?:\d{1,3}[.):]|#\d{1,3}|[-•*–]) ")
 _QUOTED = re.compile(r"[“\"][^“”\"]{1,150}[”\"]|(?<!\w)[‘'][^“”\"‘]{1,150}?[’'](?!\w)")
-_SEPARATOR = re.compile(rf"[,;:|()\[\]–—]| (?:--?|/|as|for) | (?:in )?(?={_WORK}$)")
+_SEPARATOR = re.compile(rf"(?<={_WORK}),? by |[,;:|()\[\]–—]| (?:--?|/|as|for) | (?:in )?(?={_WORK}$)")
 _JOINT = re.compile(r" (?:&|\+|and|with|feat\.|featuring) ")
 _NAME_WORD = re.compile(r"[\w.'’!$-]+(?<!['’]s)")
 _HEADLINE_VERBS = PERSON_VERBS | {"dead", "dies"}
+_QUOTATION_AFTER_COLON = re.compile(r": [“\"‘'](\w+)")
 _AGE = re.compile(r"(?:, |\()\d\d[,)]")
 
 Span = tuple[int, int]
@@ -63,8 +65,14 @@ def _select_items(run: Sequence[re.Match[str]]) -> Iterator[re.Match[str]]:
 
 
 def _mask_works(line: str) -> str:
-    """Return the line without its bullet or number, and with `_WORK` for each quoted title."""
+    """Return the line without its bullet or number, and with `_WORK` for each quoted title.
+
+    "Al Fenn in The Tarn" becomes "Al Fenn, The Tarn". Anywhere else, "in" sets nothing off.
+    """
     text = _MARKER.sub("", line.strip())
+    name, _, work = text.partition(" in ")
+    if work[:1].isupper() and _has_capitals_of_title(work) and _is_full_name(name.split()):
+        text = f"{name}, {work}"
     return _QUOTED.sub(_mask_quotation, text)
 
 
@@ -85,6 +93,8 @@ def _is_entry(line: str) -> bool:
     other_parts = _list_parts_beside_name(line)
     if other_parts is None or any(map(_is_clause, other_parts)):
         return False
+    if any(map(_refers_to_person, other_parts)) or _quotes_speech(line):
+        return False
     return sum(len(part.split()) for part in other_parts) <= MAX_OTHER_WORDS
 
 
@@ -100,7 +110,8 @@ def _list_parts_beside_name(line: str) -> list[str] | None:
         return None
     if parts[0] not in others:
         return None if _continues_as_headline(text, parts) else others
-    is_label = len(parts[0].split()) <= MAX_LABEL_WORDS
+    is_category = text.startswith(f"{parts[0]}: {parts[1]}") and parts[1] not in others and text[0].isalpha()
+    is_label = is_category or len(parts[0].split()) <= MAX_LABEL_WORDS
     is_title = _has_capitals_of_title(parts[0]) and len(others) == 1
     return others if is_label or is_title else None
 
@@ -108,7 +119,7 @@ def _list_parts_beside_name(line: str) -> list[str] | None:
 def _continues_as_headline(text: str, parts: Sequence[str]) -> bool:
     """Whether a name at the start goes on as in "Al Fenn: I Quit" or "Al Fenn, Tarn Star, Dies"."""
     if text.startswith(f"{parts[0]}:") and _is_full_name(parts[0].split()):
-        return True
+        return parts[1:2] != [_WORK]
     return any(key(part.split()[0]) in _HEADLINE_VERBS for part in parts[2:])
 
 
@@ -120,6 +131,20 @@ def _is_clause(part: str) -> bool:
     if _WORK in part and len(words) > 2:  # one more word may be a mark: “Tarn” WINNER
         return True
     return load_vocabulary().is_given(key(words[0])) and _is_full_name(words[:2])
+
+
+def _refers_to_person(part: str) -> bool:
+    """Whether capitalised words tell of the person or a relative: "Inside Her Barn", "Wife Seen On Yacht"."""
+    words = key(part).split()
+    if len(words) < MIN_CLAUSE_WORDS or not part[0].isupper() or not _has_capitals_of_title(part):
+        return False
+    return words[0] in KINSHIP or not POSSESSIVES.isdisjoint(words)
+
+
+def _quotes_speech(line: str) -> bool:
+    """Whether a colon introduces what somebody said, and not a title: "Al Fenn: “I Was Afraid”"."""
+    quotation = _QUOTATION_AFTER_COLON.search(line)
+    return quotation is not None and key(quotation[1]) in SPEECH_OPENINGS
 
 
 def _has_only_names(part: str, is_name: Callable[[Sequence[str]], bool]) -> bool:

@@ -34,6 +34,11 @@ def list_roles(tagger: Tagger, *lines: str, title: str = "A festival ends") -> d
         "{} “All That Is In The Sea”",
         "{} – “All That Is In The Sea” WINNER",
         "If We Had Oars We Would Row – {}",
+        "{}: “One Winter After The Flood”",
+        "Best actor in a leading role: {}",
+        "“One Winter After The Flood” by {}",
+        "{} in One Winter After The Flood",
+        "{} as the wife of his keeper",
         "{} & Al Fenn – Call Me After The Storm -- WINNER",
     ],
 )
@@ -46,6 +51,11 @@ def test_everybody_in_a_list_is_tagged(tagger, form, ending):
     [
         "{} Is About To Leave The Farm For Good",
         "{}: I Will Never Sing In The Rain Again",
+        "{}: ‘I Will Never Sing In The Rain Again’",
+        "{}, Wife Spotted On Yacht",
+        "{}, Ex Back In Court",
+        "{} – Inside His $26M Mansion",
+        "{} in tears after the last ferry",
         "{}, 45, Is The Talk Of The Town",
         "{}, Star Of The Tides, Dies At Home",
         "{}, Jane Oddlestone and More Stars At The Fair",
@@ -67,6 +77,10 @@ def test_a_teaser_beside_or_amid_a_list_tags_nobody(tagger, position):
 def test_the_last_item_may_have_a_title_that_reads_like_a_headline(tagger):
     roles = list_roles(tagger, *PROSE, *NAMES, "Pell Anvers, Anna Marsh Goes To The Sea")
     assert roles.keys() == {*IDS, "pell-anvers"}
+
+
+def test_a_list_may_have_a_title_that_seems_to_tell_of_the_person(tagger):
+    assert "pell-anvers" in list_roles(tagger, *PROSE, *NAMES, "Pell Anvers, Mother Of The Tides")
 
 
 def test_links_after_a_closing_list_tag_nobody(tagger):

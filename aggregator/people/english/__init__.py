@@ -83,6 +83,12 @@ WEEKDAYS = _LISTS.words("WEEKDAYS")
 KINSHIP = _LISTS.words("KINSHIP")
 """Words for relatives and partners."""
 
+POSSESSIVES = _LISTS.words("POSSESSIVES")
+"""Words by which a headline refers back to a name: "Inside Her Mansion"."""
+
+SPEECH_OPENINGS = _LISTS.words("SPEECH_OPENINGS")
+"""First words of a quotation that is more likely to be what somebody said than the title of a work."""
+
 PERSON_VERBS = _LISTS.words("PERSON_VERBS")
 """Verbs that show that the name before them is a person's."""
 
