@@ -5,6 +5,7 @@ name, while a list has it alone, or sets it off from a work or a part.
 """
 
 import re
+from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from itertools import groupby
@@ -43,6 +44,12 @@ def find_list_lines(body: str) -> tuple[Span, ...]:
     lines = (line for line in _LINE.finditer(body) if not line[0].isspace())
     runs = (list(run) for is_short, run in groupby(lines, lambda line: _is_short(line[0])) if is_short)
     return tuple(line.span() for run in runs for line in _select_items(run))
+
+
+def is_in_list(offset: int, list_lines: Sequence[Span]) -> bool:
+    """Return whether an offset of the body is in one of the lines that `find_list_lines` has returned."""
+    index = bisect_right(list_lines, offset, key=lambda line: line[0]) - 1
+    return index >= 0 and offset < list_lines[index][1]
 
 
 def _is_short(line: str) -> bool:

@@ -3,7 +3,9 @@
 import pytest
 
 from aggregator.people import Tagger
+from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.name_lists import find_list_lines
+from tests.support.gazetteer_entries import make_entry
 
 NAMES = ("Zelda Quarrymoor", "Orlo Vantongeren", "Nim de la Crux")
 IDS = {"zelda-quarrymoor", "orlo-vantongeren", "nim-de-la-crux"}
@@ -91,6 +93,20 @@ def test_links_after_a_closing_list_tag_nobody(tagger):
 
 def test_names_under_a_closing_label_tag_nobody(tagger):
     assert list_roles(tagger, *PROSE, "Related stories", *NAMES) == {}
+
+
+@pytest.mark.parametrize(
+    ("line", "is_band"),
+    [
+        ("What We Saw In The Lanterns, TRN", False),
+        ("We Were in the Lanterns", False),
+        ("“Tarn” by The Lanterns", True),
+        ("The Lanterns", True),
+    ],
+)
+def test_the_end_of_a_title_in_a_list_is_no_band(line, is_band):
+    tagger = Tagger(Gazetteer.of([make_entry("The Lanterns", occupations=("band",))]))
+    assert bool(list_roles(tagger, *PROSE, NAMES[0], line, NAMES[1], line, NAMES[2])) == is_band
 
 
 def test_headings_are_no_names():

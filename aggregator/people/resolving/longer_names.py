@@ -10,14 +10,17 @@ from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meaning
 from aggregator.people.matching.spellings import HOUSEHOLD_FAME
+from aggregator.people.name_lists import find_list_lines, is_in_list
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.state import StoryState
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import is_dictionary_word
 
 FOLLOWING_CHARS = 40  # how much of the text after a name is matched against the patterns
+MAX_JOINING_WORDS = 2  # that are read between a name and the start of a title
 
 _CREDIT_WORDS = frozenset({"featuring", "with"})  # lists of songs give them a capital
+_WORDS_BEFORE_ARTIST = _CREDIT_WORDS | {"and", "by"}
 _REST_OF_TITLE = re.compile(r" (?:of|the|(?:of|to|on|from) (?:the|an?)) [A-Z][a-z]")
 _REST_OF_PRIZE = re.compile(r"-(?:winning|nominated)\b| (?:award|prize|medal)s?\b", re.IGNORECASE)
 _NEXT_NAME = re.compile(r" ([A-Z][a-z]{2,})\b")
@@ -72,3 +75,24 @@ def _follows_title_word(story: StoryState, passage: StoryPassage, hit: NameHit, 
         return False
     words_before_names = (STATED_OCCUPATIONS, passage.rules.HONORIFICS, passage.rules.WEEKDAYS, _CREDIT_WORDS)
     return not any(word.name in words for words in words_before_names) and not story.is_mention(passage, word)
+
+
+def ends_title_in_list(passage: StoryPassage, hit: NameHit, meaning: Meaning) -> bool:
+    """Whether a name of "the" and ordinary words ends a title in a list of people: "What We Do in the Marbles".
+
+    A function word with a capital shows that. A heading may have one anywhere, but a list only in a title.
+    """
+    if passage.field != "body" or passage.rules.LANGUAGE != "en" or meaning.fame >= HOUSEHOLD_FAME:
+        return False
+    if not hit.name.startswith("the ") or not all(map(is_dictionary_word, hit.name.split())):
+        return False
+    start = hit.start
+    for _ in range(MAX_JOINING_WORDS):
+        word = passage.adjacent_word_before(start)
+        start, end = passage.word_before(start)
+        if word not in passage.rules.FUNCTION_WORDS or word in _WORDS_BEFORE_ARTIST or passage.starts_sentence(start):
+            return False
+        if passage.is_capital(start):
+            offset, _ = passage.text.span(start, end)
+            return is_in_list(offset, find_list_lines(passage.text.original))
+    return False

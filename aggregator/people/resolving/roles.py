@@ -1,10 +1,10 @@
 """Scores how much a story is about each person in it."""
 
-from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from aggregator.model import Mention, Role
+from aggregator.people.name_lists import is_in_list
 
 LEAD_CHARS = 400  # the start of the body, about two paragraphs, which says what the story is about
 MIN_SUBJECT_MENTIONS = 3  # in the body, for someone in the lead to be a subject
@@ -24,7 +24,7 @@ def assign_roles(mentions: Iterable[Mention], has_body: bool, list_lines: Sequen
     mentions = tuple(mentions)
     body_mentions = [mention for mention in mentions if mention.field == "body"]
     body_counts = Counter(mention.person for mention in body_mentions)
-    prose_counts = Counter(mention.person for mention in body_mentions if not _is_in_list(mention, list_lines))
+    prose_counts = Counter(mention.person for mention in body_mentions if not is_in_list(mention.start, list_lines))
     for person in body_counts.keys() - prose_counts.keys():
         body_counts[person] = 1
     max_count = max((prose_counts or body_counts).values(), default=0)
@@ -39,8 +39,3 @@ def assign_roles(mentions: Iterable[Mention], has_body: bool, list_lines: Sequen
         is_subject = person in in_title or (is_in_lead and is_frequent)
         roles[person] = ("about" if is_subject else "mention", round(salience, 3))
     return roles
-
-
-def _is_in_list(mention: Mention, list_lines: Sequence[tuple[int, int]]) -> bool:
-    index = bisect_right(list_lines, mention.start, key=lambda line: line[0]) - 1
-    return index >= 0 and mention.start < list_lines[index][1]
