@@ -124,6 +124,13 @@ def test_a_name_in_the_journal_wins_over_a_variant(write_band, change):
     assert [alias.needs - {"film"} for alias in aliases] == [set()]
 
 
+def test_the_automatic_conditions_return_when_a_restriction_is_lifted(write_band):
+    path = write_band("Open Water")
+    for name in ("Open Water {music}", "Open Water"):
+        Journal(path).write(AddAlias("open-water", name), at=NOON)
+    assert format_alias(load(path).entries["open-water"].aliases[0]) == "Open Water {capitals, music}"
+
+
 def test_a_variant_can_be_removed(write_band):
     path = write_band("The Tin Sparrows")
     Journal(path).write(RemoveAlias("the-tin-sparrows", "Tin Sparrows"), at=NOON)
