@@ -47,3 +47,37 @@ def test_a_linked_name_keeps_its_role():
 )
 def test_other_lists_of_links_stay_out(markup):
     assert read_items(markup) == []
+
+
+def list_names_in_body(markup):
+    body = extract_story(make_article(BODY.replace(NAMES[0], "Al Fenn") + markup)).body
+    return [name for name in NAMES if name in body]
+
+
+@pytest.mark.parametrize("ending", ["", f"<p>{PARAGRAPHS[0].replace('Mira', 'Ms')}</p>"], ids=["closing", "amid"])
+@pytest.mark.parametrize(
+    "markup",
+    [
+        "<h2>Who came</h2><p>The guests were:</p>" + make_list(NAMES, {1}),
+        "<h2>Who came</h2><h3>By boat</h3>" + make_list(NAMES, {1}),
+        f"<h3>By boat</h3>{make_list(NAMES[:3], {2})}<h3>On foot</h3>{make_list(NAMES[3:], {1})}",
+        f"<p>The guests were:</p><div>{make_list(NAMES, {1})}</div>",
+        f"<p>The guests were:</p><p><a href='/teo'>{NAMES[0]}</a><br>{'<br>'.join(NAMES[1:])}</p>",
+    ],
+    ids=["heading and label", "two headings", "second list", "wrapper", "line breaks"],
+)
+def test_one_linked_name_costs_no_name_in_any_layout(markup, ending):
+    assert list_names_in_body(markup + ending) == list(NAMES)
+
+
+@pytest.mark.parametrize(
+    "markup",
+    [
+        make_list(("Topics:", *NAMES), set(range(1, 7))),
+        "<p>More about these stars:</p>" + make_list(NAMES, set(range(6))),
+        "<p>Celebrities in this story:</p>" + make_list(NAMES, set(range(6))),
+    ],
+    ids=["label as an item", "more about", "other label"],
+)
+def test_tags_after_the_story_stay_out(markup):
+    assert list_names_in_body(markup) == []
