@@ -27,7 +27,7 @@ WATCH = Watch("harbour", "bakery", ("mail:ada@example.org",), NOON)
         ({"channels": ("pigeon",)}, "invalid channel"),
         ({"channels": tuple(f"mail:reader{n}@example.org" for n in range(11))}, "1 to 10 different"),
         ({"title": "a" * 61}, "up to 60 characters"),
-        ({"pace": "monthly"}, "unknown pace"),
+        ({"pace": "yearly"}, "unknown pace"),
         ({"quiet": "at night"}, "invalid quiet hours"),
         ({"quiet": "22-27"}, "invalid quiet hours"),
         ({"quiet": "22:00-22:00"}, "invalid quiet hours"),

@@ -6,6 +6,7 @@ from typing import Annotated
 import typer
 
 from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.project_index import print_empty_result
 from aggregator.cli.gazetteer.edit import Reason, record_change
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
@@ -48,11 +49,12 @@ def roster_command(
 
         aggregator people roster Clients --add "Mara Quill" --remove "Otto Vane"
     """
-    names = PersonLookup(Config.load(), write_cache=not (add or remove))
+    config = Config.load()
+    names = PersonLookup(config, write_cache=not (add or remove))
     if name is None and (add or remove):
         raise BadInput("name the roster to change, as in: aggregator people roster Clients --add NAME")
     if name is None:
-        _print_rosters(names.gazetteer)
+        _print_rosters(names.gazetteer, config)
         return
     editor = RosterEditor.open(normalize_roster_name(name), names.gazetteer.rosters, names.gazetteer.merged)
     if not (add or remove):
@@ -83,9 +85,9 @@ def print_roster_plan(plan: RosterPlan, get_name: Callable[[str], str], *, is_dr
         print_message("in a watch, an empty roster matches nothing and is reported as a fault")
 
 
-def _print_rosters(gazetteer: Gazetteer) -> None:
+def _print_rosters(gazetteer: Gazetteer, config: Config) -> None:
     if not gazetteer.rosters:
-        print_message("there is no roster; make one with `aggregator people import FILE --roster NAME`")
+        print_empty_result(config, "there is no roster; make one with `aggregator people import FILE --roster NAME`")
     for _, roster in sorted(gazetteer.rosters.items()):
         size = len(list_members(gazetteer, roster.name))
         print_lines([f"{sanitize(roster.name)}  {pluralize(size, 'member')}"])
