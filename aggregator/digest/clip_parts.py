@@ -100,7 +100,9 @@ def _build_person_part(
 
     shared = [row for row in rows.values() if row.story_ids <= first_names.keys()]
     _, counted_shared = _cut(shared, MAX_SHARED_LINES)
-    shown, counted = _cut([row for row in rows.values() if row not in counted_shared], line.max_lines)
+    for row in counted_shared:
+        del rows[row.clip.id]
+    shown, counted = _cut(list(rows.values()), line.max_lines)
     items += (_build_item(row, name, edition) for row in shown)
 
     notes = list(_count_more(counted))
