@@ -17,6 +17,7 @@ from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.publisher_signals import PublisherSignals
 from aggregator.operations.takedown.gate import TakedownGate
 from aggregator.pipeline.batch import Batch
+from aggregator.pipeline.consent_teasers import reject_consent_teaser
 from aggregator.pipeline.edit_check import EditChecker
 from aggregator.pipeline.error_pages import is_brief_with_error, is_error, reject_error_notice
 from aggregator.pipeline.failed_pages import FailedPages
@@ -88,9 +89,11 @@ class RunPages:
 
     async def index_item(self, item: Item) -> Story:
         """Store the item's story, record that in the page log, and count it."""
-        if is_brief_with_error(item.page, item.read):  # `Read` can't check this, because projects have their own copy
+        if last_fetch(item.read).is_brief:  # `Read` can't check this, because projects have their own copy
             earlier = await self._get_story(item.record.story or item.read.id)
-            reject_error_notice(item.page, item.read, earlier)
+            if is_brief_with_error(item.page, item.read):
+                reject_error_notice(item.page, item.read, earlier)
+            reject_consent_teaser(item.page, item.read, earlier)
         story = replace(self._admit_story(item), fetches=())  # `to_fetch` knows more of this fetch than extraction
         try:
             stored = await self._check_and_write(item, story, assume_new=not item.record.story)

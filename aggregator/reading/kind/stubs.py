@@ -60,6 +60,7 @@ CONSENT = re.compile(
 CONSENT_AS_CONDITION = re.compile(
     r"\b(?:to|before you|and) (?:continue|proceed|keep reading)|"
     r"\b(?:to|before you) (?:read|view|access|see) (?:this|on|the (?:full|rest))\b|"
+    r"\byou (?:must|need to|have to) (?:accept|agree|consent)|"
     r"weiterlesen|fortfahren|mit (?:werbung|tracking)|continuer|continuar|proseguire",
     re.I,
 )
@@ -105,6 +106,11 @@ def reject_stub(reading: Reading, body_words: int, page_text: str) -> None:
             reading.is_brief = True
             continue
         raise rule.drop(f"{reading.page.url}: {rule.message}")
+
+
+def has_consent_notice(page_text: str) -> bool:
+    """Return whether the visible text of a page asks for consent, in a banner or in a wall."""
+    return CONSENT.search(page_text) is not None
 
 
 def _join_texts(*texts: str) -> str:
