@@ -1,11 +1,12 @@
 """Finds where a page goes on with further stories in full, each under a heading that is styled like its headline.
 
-The items of a list and the entries of a live blog may have such headings too. In doubt, they are part of the story.
+The items of a list and the entries of a live blog may have such headings too, and so may the sections of a story. So a
+heading ends the story only if the markup shows that another one begins there. In doubt, the text stays.
 """
 
 import re
 from collections.abc import Sequence
-from itertools import dropwhile, islice
+from itertools import dropwhile, islice, takewhile
 
 from lxml import html
 
@@ -25,6 +26,9 @@ NUMBERED = re.compile(r"\W*(?:[^\W\d_]+\.? ?)?\d{1,3}(?:$|\s?[.):/–—-](?!\w)
 TIME_OF_DAY = re.compile(r"\b\d\d?(?:[:.h][0-5]\d\b| ?[ap]\.?m\b)", re.I)
 YEAR = re.compile(r"\b20\d\d\b")
 ANY_HEADING_CLASS = re.compile(any_of("class_names", "any heading"))
+NEXT_STORY_NAME = re.compile(rf"(?<![a-z]){any_of('class_names', 'next story')}", re.I)
+BYLINE = re.compile(r"(?:^|[|·•] )[Bb]y:? [A-Z]")
+BYLINE_BLOCKS = 4  # of a headline and the lines below it
 LIST_HEADLINE = re.compile(rf"\b{any_of('headlines', 'list')}\b", re.I)
 
 
@@ -44,6 +48,8 @@ def find_next_headline(root: html.HtmlElement, heading: html.HtmlElement | None)
     if start is None or end is None:
         return None
     own, further = blocks[start:end], blocks[end : end + 1 + OPENING_BLOCKS]
+    if not _is_named_next_story(twins[0], heading) and not _repeats_template(twins[0], heading, further, own):
+        return None
     return twins[0] if _is_whole_story(own[1:], twins[0]) and _has_new_topic(further, own) else None
 
 
@@ -55,6 +61,38 @@ def _find_twins(root: html.HtmlElement, heading: html.HtmlElement) -> list[html.
     later = dropwhile(lambda other: other is not heading, root.iter("h1"))
     alike = (other for other in later if other.get("class", "").split()[:1] == style)
     return [other for other in alike if other.text_content().split() not in ([], headline)]
+
+
+def _list_own_boxes(heading: html.HtmlElement, other: html.HtmlElement) -> list[html.HtmlElement]:
+    """Return the elements around a heading that don't contain the other one, the innermost first."""
+    shared = set(other.iterancestors())
+    return list(takewhile(lambda box: box not in shared, heading.iterancestors()))
+
+
+def _is_named_next_story(twin: html.HtmlElement, heading: html.HtmlElement) -> bool:
+    """Return whether a later heading is in a box with a name such as "up-next"."""
+    names = (f"{box.get('class', '')} {box.get('id', '')}" for box in _list_own_boxes(twin, heading))
+    return any(map(NEXT_STORY_NAME.search, names))
+
+
+def _repeats_template(
+    twin: html.HtmlElement, heading: html.HtmlElement, further: Sequence[Block], own: Sequence[Block]
+) -> bool:
+    """Return whether both headings stand in boxes of the same kind, each with an <article> or a byline of its own."""
+    boxes, twin_boxes = _list_own_boxes(heading, twin), _list_own_boxes(twin, heading)
+    are_alike = all(_style(one) == _style(other) for one, other in zip(boxes, twin_boxes, strict=False))
+    if not (boxes and twin_boxes and are_alike):
+        return False
+    are_articles = all(any(box.tag == "article" for box in path) for path in (boxes, twin_boxes))
+    return are_articles or (_has_byline(own) and _has_byline(further))
+
+
+def _style(element: html.HtmlElement) -> tuple[str, list[str]]:
+    return str(element.tag), element.get("class", "").split()[:1]
+
+
+def _has_byline(blocks: Sequence[Block]) -> bool:
+    return any(BYLINE.search(block.text) and not ends_sentence(block.text) for block in blocks[1:BYLINE_BLOCKS])
 
 
 def _may_head_item(heading: html.HtmlElement) -> bool:

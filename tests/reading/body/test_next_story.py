@@ -1,7 +1,9 @@
 """A story ends where its page goes on with the next one, but a list or a live blog stays whole."""
 
 import pytest
+from lxml import html
 
+from aggregator.reading.body.next_story import find_next_headline
 from tests.support.pages import PARAGRAPHS, TITLE, extract_story
 
 OWN = "".join(f"<p>{paragraph}</p>" for paragraph in PARAGRAPHS[:3])
@@ -20,9 +22,11 @@ FURTHER = {
 FURTHER_TEXT = [text for texts in FURTHER.values() for text in texts]
 
 
-def read_paragraphs(heading="<h1 class='title wide'>{}</h1>", own=OWN, title=TITLE, further=FURTHER, style="title"):
+def read_paragraphs(
+    heading="<h1 class='title wide'>{}</h1>", own=OWN, title=TITLE, further=FURTHER, style="title", box="up-next"
+):
     boxes = "".join(
-        f"<div class='part'>{heading.format(headline)}<div class='prose'><p>{'</p><p>'.join(texts)}</p></div></div>"
+        f"<div class='{box}'>{heading.format(headline)}<div class='prose'><p>{'</p><p>'.join(texts)}</p></div></div>"
         for headline, texts in further.items()
     )
     column = f"<div class='column'><div class='words'>{own}</div><div class='queue'>{boxes}</div></div>"
@@ -60,3 +64,32 @@ def test_the_next_stories_do_not_outweigh_a_text_whose_box_has_a_misleading_name
 )
 def test_the_items_and_sections_of_a_story_stay(changes):
     assert set(FURTHER_TEXT) <= set(read_paragraphs(**changes))
+
+
+@pytest.mark.parametrize(
+    "heading",
+    [
+        "<h1 class='title'>{}</h1>",
+        "<time>12 minutes ago</time><h1 class='title'>{}</h1>",
+        "<h1 class='title'><span>1.</span>{}</h1>",
+    ],
+)
+def test_a_heading_alone_does_not_end_a_story(heading):
+    assert set(FURTHER_TEXT) <= set(read_paragraphs(heading, box="part"))
+
+
+@pytest.mark.parametrize(
+    ("tag", "byline", "is_next"), [("article", "", True), ("div", "<p>By Bo Lind</p>", True), ("div", "", False)]
+)
+def test_a_further_story_may_repeat_the_template_of_the_first(tag, byline, is_next):
+    stories = {TITLE: PARAGRAPHS[:3], **FURTHER}
+    root = html.fromstring(
+        "<main>"
+        + "".join(
+            f"<{tag} class='post'><h1 class='title'>{headline}</h1>{byline}<p>{'</p><p>'.join(texts)}</p></{tag}>"
+            for headline, texts in stories.items()
+        )
+        + "</main>"
+    )
+    first, second, _ = root.iter("h1")
+    assert find_next_headline(root, first) is (second if is_next else None)
