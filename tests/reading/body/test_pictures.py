@@ -37,3 +37,17 @@ def test_the_first_sentence_stays_after_any_picture():
 )
 def test_a_caption_is_still_removed(body):
     assert "at the pier" not in extract_story(make_article(body)).body
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        f"<p><a href='/a.jpg'><img src='/a.jpg'></a><strong>{NEWS}</strong></p>",
+        f"<p><span><img src='/a.jpg'>{NEWS}</span></p>",
+        f"<p>{NEWS}<img src='/a.jpg'></p>",
+        f"<div class='share'>Share</div><p><img src='/a.jpg'>{NEWS}</p>",
+        f"<p><img src='/a.jpg'>{NEWS}</p><div class='ad'></div>",
+    ],
+)
+def test_the_first_sentence_stays_in_any_markup(opening):
+    assert extract_story(make_article(opening + BODY)).body.startswith(NEWS)
