@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from itertools import dropwhile, takewhile
 
 from aggregator.happenings.promotions import discloses_commission
+from aggregator.reading.body.next_story import LIST_HEADLINE
 from aggregator.reading.body.other_stories import (
     MAX_SUMMARY_WORDS,
     MIN_PROSE_WORDS,
@@ -67,29 +68,41 @@ def _is_sentence(block: Block) -> bool:
     return _is_prose(block) and ends_sentence(block.text)
 
 
-def find_teasers(outside: Sequence[Block], kept: set[DomNode], url: str = "") -> set[DomNode]:
-    """Return the boxes that consist of teasers, each a link to another story of the site with one excerpt.
+def may_introduce_list(own_text: OwnText, headline: str) -> bool:
+    """Return whether a post may go on outside its box: its headline announces a list, or it has no content box."""
+    return LIST_HEADLINE.search(headline) is not None or not any(map(_is_post_content, own_text.first.node.path()))
+
+
+def find_teasers(outside: Sequence[Block], kept: set[DomNode], url: str = "", may_be_list: bool = True) -> set[DomNode]:
+    """Return the boxes that consist of teasers, each a link to another story with its excerpt.
 
     outside: the blocks outside the post. kept: the nodes around the post and its headline. url: the page's.
+    may_be_list: whether the post may introduce a list. A box that links to another site or has several paragraphs is
+    then an item of it, unless its markup says that it is another story.
     """
     contents: defaultdict[DomNode, list[Block]] = defaultdict(list)
     for block in outside:
         for node in takewhile(lambda node: node not in kept, block.node.path()):
             contents[node].append(block)
     link_counts: Counter[DomNode] = Counter()
+    off_site: set[DomNode] = set()
     for link in filter(_is_teaser_link, outside):
         boxes = (node for node in link.node.path() if node in contents)
         box = next((box for box in boxes if any(map(_is_prose, contents[box]))), None)
-        if box and not _links_off_site(link, url):
+        if box:
             link_counts[box] += 1
+            if _links_off_site(link, url):
+                off_site.add(box)
     rows = Counter((box.parent, box.tag) for box in link_counts if box.tag in CARD_TAGS)
     teasers = {box for box in link_counts if rows[box.parent, box.tag] >= MIN_TEASERS}
     teasers |= {box for box, count in link_counts.items() if box.words <= MAX_SUMMARY_WORDS * count}
-    teasers = {box for box in teasers if sum(map(_is_sentence, contents[box])) <= link_counts[box]}
+    like_items = {box for box in teasers if box in off_site or sum(map(_is_sentence, contents[box])) > link_counts[box]}
+    if may_be_list:
+        teasers -= {box for box in like_items if not _is_marked_as_other_story(box, kept)}
     teasers = {box for box in teasers if _is_led_by_link(contents[box]) and not _is_in_story_box(box, kept)}
     if sum(link_counts[box] for box in teasers) >= MIN_TEASERS:
         return teasers
-    return {box for box in teasers if _is_marked_as_other_story(box, kept)}
+    return {box for box in teasers - like_items if _is_marked_as_other_story(box, kept)}
 
 
 def _may_be_whole_post(block: Block) -> bool:

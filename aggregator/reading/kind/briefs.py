@@ -29,6 +29,9 @@ REST_OF_STORY = re.compile(
     r"(?:continue|keep) reading|to (?:continue|read (?:on|more|this)))\b",
     re.I,
 )
+FIRST_PERSON = re.compile(r"\b(?:we|our)\b", re.I)
+QUOTATION = re.compile(r"""["“][^"“”]{0,500}["”]|(?<!\S)['‘].{0,500}?['’](?!\w)""")
+FULL_NAME = re.compile(r"\b[A-Z][a-z]+ [A-Z][a-z]")
 ID_PARAMETER = re.compile(r"=\d+(?:&|$)")
 FILE_SUFFIX = re.compile(r"\.\w{2,5}$")
 MIN_HEADLINE_WORDS = 3  # "About us" is no headline
@@ -51,7 +54,8 @@ def find_doubt(reading: Reading, text: str) -> str:
     shared_stems = _stems(story.title, story.language) & _stems(text, story.language)
     if not shared_stems or UNSPACED_LETTER.search(story.title):  # without spaces, there are no words to compare
         return "its text may be unrelated to its headline"
-    if not is_unlisted_post(reading) and _is_unrelated_to_url(reading, text):
+    may_keep_other_url = is_unlisted_post(reading) and not _speaks_of_itself(story.title, text)
+    if not may_keep_other_url and _is_unrelated_to_url(reading, text):
         return "it has no word in common with its address"
     if _may_be_about_the_site(reading):
         return "it has no date and may be about the site"
@@ -64,6 +68,12 @@ def is_unlisted_post(reading: Reading) -> bool:
     Removing the teasers has made such a page short, and that alone must not lose its news.
     """
     return reading.had_teasers and reading.page.headline is None
+
+
+def _speaks_of_itself(title: str, text: str) -> bool:
+    """Whether a page says "we" outside quotations and names nobody, as a site's notice does."""
+    own_words = QUOTATION.sub("", f"{title}\n{text}")
+    return FIRST_PERSON.search(own_words) is not None and FULL_NAME.search(text) is None
 
 
 def _stems(text: str, language: str | None) -> set[str]:

@@ -183,3 +183,23 @@ def test_a_teaser_may_name_its_own_site():
 )
 def test_a_single_teaser_stays_out_if_its_markup_says_what_it_is(box):
     assert read_body(POSTS["article"] + make_teasers(box, count=1, sentences=5)) == TEXT
+
+
+@pytest.mark.parametrize(("post", "tag"), [("article", "article"), ("bare article", "article"), ("article", "div")])
+@pytest.mark.parametrize(
+    ("start", "more"),
+    [("https://sister.example/", ""), ("/", "<p>This entry was posted in News and tagged boats.</p>")],
+)
+def test_cards_are_teasers_wherever_they_link_and_however_many_paragraphs_they_have(post, tag, start, more):
+    cards = make_teasers(f"<{tag}><h3>{{}}</h3><p>{{}}</p>{more}</{tag}>", sentences=3)
+    cards = cards.replace("href='/", f"href='{start}")
+    assert read_body(f"{POSTS[post]}<div>{cards}</div>") == TEXT
+
+
+def test_an_undated_notice_among_teasers_is_no_post():
+    text = (
+        "We are making some improvements this evening. They should be finished within the hour, so please bear with us."
+    )
+    markup = make_short_post(f"<p>{text}</p>", date="").replace(TITLE, "We are making some improvements")
+    with pytest.raises(NoText, match="address"):
+        extract_story(markup, "https://lantern.example/news/mira-solano-buys-a-lighthouse/")
