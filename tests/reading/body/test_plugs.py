@@ -4,12 +4,13 @@ import pytest
 
 from aggregator.reading.body.cleaning import clean_lines
 from aggregator.reading.body.plugs import remove_plugs
-from tests.support.pages import PARAGRAPHS, TITLE
+from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story, make_article
 
 NEWS = "She is due in court on Friday."
 PLUGS = [
     "Stay tuned to Glitter Post for the latest from stage, screen and harbour.",
     "Check back for updates.",
+    "Be sure to stay tuned to Glitter Post for more updates.",
     "Keep reading Glitter Post for more updates as this story develops!",
     "For more on the stars, stay with Glitter Post.",
 ]
@@ -38,6 +39,10 @@ def test_the_news_in_its_paragraph_stays(plug):
         ["She wrote this to her fans:", "Stay tuned for more news!"],
         ["Stay tuned for more on Teo Brandt, who was arrested on Friday."],
         ["For further treatment, she will stay with her aunt."],
+        ["Stay With Me singer Teo Brandt signed for more shows in Las Vegas."],
+        ["Check back for updates; Brandt is due in court on Friday."],
+        ["Stay tuned for more updates — the wedding is set for June 12 in Rome."],
+        ["Keep reading for more photos of the daughter born on Friday."],
         ["Further reading of the will is set for Friday."],
     ],
 )
@@ -51,3 +56,8 @@ def test_only_plugs_are_ever_removed(rng):
         sentences = rng.choices([*news, *PLUGS], k=rng.randint(1, 6))
         expected = " ".join(sentence for sentence in sentences if sentence in news)
         assert "".join(remove_plugs([" ".join(sentences)])) == expected
+
+
+def test_a_post_in_a_blockquote_stays():
+    words = "Stay tuned for more news about the baby."
+    assert extract_story(make_article(f"{BODY}<blockquote><p>{words}</p></blockquote>")).body.endswith(words)
