@@ -8,10 +8,10 @@ from typing import Any, cast
 from lxml import etree, html
 
 from aggregator.reading import titles
-from aggregator.reading.byline.authors import parse_names
+from aggregator.reading.byline.authors import SURNAMES, parse_names
 from aggregator.reading.byline.labels import strip_labels
 from aggregator.reading.byline.name_kinds import has_given_name, has_sentence_words, is_person, is_staff_credit
-from aggregator.reading.byline.standalone import MAX_LINE_CHARS, closing_signatures, standalone_names
+from aggregator.reading.byline.standalone import MAX_LINE_CHARS, closing_signatures, is_in_sentence, standalone_names
 from aggregator.reading.byline.text_runs import (
     MAX_NAMES_CHARS,
     NAME_JOINERS,
@@ -38,6 +38,8 @@ AUTHOR_MARKERS = ("uthor", "yline", "autor", "auteur", "olumnist", "journalist",
 WRITER_MARKER = re.compile(r"writers?\b")
 OTHER_WORDS = re.compile(r"auth?ori[tdsz]|(?:song|screen|script|type|under)-?writer", re.I)  # that contain a marker
 SLUG = re.compile(r"(?<![^/#])[^\W_]+(?:[-_][^\W_]+){2,}")  # a headline in an address, which may be about an author
+PLACE_CLASS = re.compile(r"\bloc\b|location|dateline|place|country", re.I)
+STORY_BOXES = ("article", "main", "body")  # whose class may name the author of all that is in them
 LINE_BREAKING_TAGS = ("a", "br", "div", "p", "li", "dd", "dt", "h2", "h3", "h4", "h5")
 TEXTS_AND_BREAKS = etree.XPath("|".join(("descendant::text()", *(f"descendant::{tag}" for tag in LINE_BREAKING_TAGS))))
 
@@ -81,7 +83,7 @@ def marked_bylines(
         if element in covered or not is_author_markup(element):
             continue
         candidate = _to_candidate(_byline_text(element), "byline", is_near)
-        if candidate is None or outline.is_outside(element):
+        if candidate is None or outline.is_outside(element) or _is_link_in_story(element):
             continue
         if any(TOPIC_URL.search(link.get("href") or "") for link in element.iter("a")):
             continue
@@ -114,6 +116,19 @@ def is_author_markup(element: html.HtmlElement) -> bool:
         return False
     values = (SLUG.sub("", value) if _may_have_slug(element, name) else value for name, value in element.items())
     return _has_marker(OTHER_WORDS.sub("", " ".join(values)))
+
+
+def _is_link_in_story(element: html.HtmlElement) -> bool:
+    """Whether an element is a link in a sentence, and only its address suggests an author."""
+    if element.tag != "a" or any(_has_marker(value) for name, value in element.items() if name != "href"):
+        return False
+    boxes = list(islice(element.iterancestors(), MAX_MARKED_ANCESTORS))
+    paragraph = next((box for box in boxes if box.tag == "p"), None)
+    if paragraph is None or any(is_author_markup(box) for box in boxes if box.tag not in STORY_BOXES):
+        return False
+    _, has_label = strip_labels(short_text(paragraph, MAX_LINE_CHARS))
+    name = short_text(element, MAX_LINE_CHARS)
+    return name != "" and not has_label and is_in_sentence(element, name)
 
 
 def _has_marker(text: str) -> bool:
@@ -162,10 +177,17 @@ def _multiline_text(element: html.HtmlElement) -> str:
 
 def _text_or_separator(piece: str | html.HtmlElement) -> str:
     if isinstance(piece, str):
-        return " ".join(piece.split())
+        return "" if _is_marked_place(piece) else " ".join(piece.split())
     if piece.tag != "a":
         return "\n"
     return "\t" if is_author_markup(piece) else ""
+
+
+def _is_marked_place(text: Any) -> bool:
+    """Whether a text that XPath has found could pass for a surname, but is in an element for the author's place."""
+    if not text.is_text or text.strip().lower() not in SURNAMES:
+        return False
+    return PLACE_CLASS.search(text.getparent().get("class", "")) is not None
 
 
 def _is_about_subject(run: TextRun, authors: str, outline: PageOutline) -> bool:

@@ -61,7 +61,7 @@ def closing_signatures(runs: Iterable[TextRun], outline: PageOutline) -> Iterato
         block = _enclosing_block(run.holder)
         if not _follows_last_paragraph(block) or outline.is_outside(block):
             continue
-        if not has_dash and _is_in_sentence(run.holder, run.words):
+        if not has_dash and is_in_sentence(run.holder, run.words):
             continue
         names = _parse_bare_names(signature.partition(",")[0])
         if not names or not (has_dash or all(map(has_given_name, names))):
@@ -71,7 +71,7 @@ def closing_signatures(runs: Iterable[TextRun], outline: PageOutline) -> Iterato
             yield BylineCandidate(run.words, names, "alone", CONFIDENCE)
 
 
-def _is_in_sentence(element: html.HtmlElement, name: str) -> bool:
+def is_in_sentence(element: html.HtmlElement, name: str) -> bool:
     """Whether a name is part of a sentence of the story, as a link or an emphasis is. element: the one that has it.
 
     A sentence may also present the author: "This report was written by NAME", or "NAME is a reporter".
@@ -105,7 +105,7 @@ def _find_header_names(runs: Sequence[TextRun], outline: PageOutline, title: str
         names = _parse_bare_names(run.words)
         if not names or any(map(is_in_title, names)):
             continue
-        if not _is_in_contents(run.words, outline) and not _is_in_sentence(run.holder, run.words):
+        if not _is_in_contents(run.words, outline) and not is_in_sentence(run.holder, run.words):
             names_by_index[index] = names
     return names_by_index
 

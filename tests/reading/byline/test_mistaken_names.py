@@ -109,3 +109,26 @@ def test_a_third_name_may_be_a_word(name: str) -> None:
 @pytest.mark.parametrize("description", ["Sports", "West Coast Editor", "France Correspondent"])
 def test_a_description_after_two_names_is_still_left_out(description: str) -> None:
     assert parse_names(f"Ida Okonjo {description}") == ("Ida Okonjo",)
+
+
+@pytest.mark.parametrize("place", ["London", "Washington", "Forbes", "<span class='loc'>France</span>"])
+def test_a_place_or_an_outlet_is_no_third_name(place: str) -> None:
+    byline = f"<span class='byline'>By Ida Okonjo {place}</span>"
+    assert extract_author_names(make_article(before=byline)) == ("Ida Okonjo",)
+
+
+@pytest.mark.parametrize("address", ["/profile/okonjo/", "/wiki/Okonjo_(author)", "/authors/okonjo", "/ghostwriter/ok"])
+def test_a_link_to_a_profile_in_a_sentence_is_no_byline(address: str) -> None:
+    first = f"<p>Police said that <a href='{address}'>Martin Okonjo</a> was shot dead on Sunday night.</p>"
+    assert extract_author_names(make_article(first + BODY)) == ()
+
+
+@pytest.mark.parametrize("line", ["By {} in the town of New Quay.", "This entry was posted in News by {}."])
+def test_a_link_in_a_credit_still_is(line: str) -> None:
+    credit = line.format("<a href='/author/ida'>Ida Falk</a>")
+    assert extract_author_names(make_article(f"<p>{credit}</p>{BODY}")) == ("Ida Falk",)
+
+
+def test_a_link_to_an_author_may_have_only_a_picture() -> None:
+    credit = "<p><a href='/author/ida'><img src='/ida.jpg'></a> <a href='/author/ida'>Ida Falk</a></p>"
+    assert extract_author_names(make_article(credit + BODY)) == ("Ida Falk",)
