@@ -8,6 +8,7 @@ from typing import cast
 from lxml import etree, html
 
 from aggregator.happenings.promotions import discloses_sponsor, is_sponsored_label
+from aggregator.reading.data import any_of
 from aggregator.reading.kind.features import declared_types
 from aggregator.reading.markup.blocks import ends_sentence
 from aggregator.reading.markup.names import is_marked_as_standfirst, is_marked_as_story
@@ -22,6 +23,9 @@ MAX_ANCESTORS = 2
 MIN_INTRODUCTION_WORDS = 2  # in lower case, as in "Her post read:"
 ADVERTISEMENT_CLASS = re.compile(r"\bcta-card\b")  # Ghost's "call to action", which may also open a post
 SLOT_NAME = re.compile(r"(?<![A-Za-z])(?:[Aa]ds?|[Aa]dvert(?:s|ising|isement)?|(?:ad)?(?:slot|unit)|dfp|gpt)(?![a-z])")
+DISCLOSURE_NAME = re.compile("disclos|disclaim|ment[-_]?feature", re.I)  # of the story's own label
+OWN_NOTE = re.compile(rf"\b{any_of('disclosures', 'own note')}\b", re.I)
+REPORTED_WORDS = re.compile(rf"\b{any_of('disclosures', 'reported words')}\b", re.I)
 WORD = re.compile(r"[^\W\d_]{2}")
 BYLINE_PART = re.compile(r"^[Bb]y(?:$| [A-Z])|^Share$|^.{0,20}\b\d\d?\b.{0,15}\b(?:20\d\d|ago|min read)$")
 BETWEEN_LABEL_AND_SLOT = r"</(?:p|span|b|strong|em|small|div|h\d)>|<br ?/?>|<!--[^>]{0,200}>"
@@ -90,7 +94,9 @@ def _is_quoted(text: str, boxes: Sequence[html.HtmlElement]) -> bool:
 
 
 def _introduces_quotation(text: str) -> bool:
-    """Whether a text is an unfinished sentence, unlike "Disclosure:" or a byline."""
+    """Whether a text is an unfinished sentence, unlike "Disclosure:", a byline or the outlet's note to its readers."""
+    if OWN_NOTE.search(text) and not REPORTED_WORDS.search(text):
+        return False
     is_unfinished = text[-1].islower() or text[-1] in ":,\"“‘'"
     return is_unfinished and sum(map(str.islower, text.split())) >= MIN_INTRODUCTION_WORDS
 
@@ -108,7 +114,8 @@ def _labels_advertisement(text: str, boxes: Sequence[html.HtmlElement], reading:
         if not _interrupts_text(box):
             continue
         is_in_body = box is not section and not _opens_text(box) and not discloses_sponsor(text)
-        if is_in_body or _is_named_slot(box) or _is_beside_slot(text, reading) or _has_more_than_label(box, text):
+        is_slot = _is_named_slot(box) and not discloses_sponsor(text)  # "This post is…" speaks of the story
+        if is_in_body or is_slot or _is_beside_slot(text, reading) or _has_more_than_label(box, text):
             return True
     return any(_makes_offer(box, text, reading.page.url) for box in boxes)
 
@@ -135,7 +142,7 @@ def _is_named_slot(box: html.HtmlElement) -> bool:
     """Whether a box or a part of it is named as the place of an advertisement, which a script has yet to fill."""
     for element in box.iter():
         names = (str(element.tag), element.get("class", ""), element.get("id", ""), *element.keys())
-        if any(map(SLOT_NAME.search, names)):
+        if any(SLOT_NAME.search(name) and not DISCLOSURE_NAME.search(name) for name in names):
             return True
     return False
 

@@ -128,3 +128,15 @@ def test_a_quoted_disclosure_does_not_make_the_story_sponsored(quotation: str) -
 def test_a_disclosure_may_have_a_label_of_its_own() -> None:
     disclosure = "<p><b>Disclosure:</b> This post is sponsored by Rock.</p>"
     assert extract_story(make_article(LEAD + disclosure + BODY)).promotion == "sponsored"
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "<p class='lead'>She sleeps well.</p><p class='ad-disclaimer'>This post is sponsored by Rock.</p>",
+        "<p class='lead'>She sleeps well.</p><div class='ad-disclosure'>Sponsored</div>",
+        "<p>A quick note before we begin: <em>This post is sponsored by Rock.</em></p>",
+    ],
+)
+def test_the_outlets_own_disclosure_is_no_slot_and_no_quotation(opening: str) -> None:
+    assert extract_story(make_article(opening + BODY)).promotion == "sponsored"
