@@ -6,6 +6,7 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 
 from aggregator.errors import BadInput
+from aggregator.reading.data import any_of
 from aggregator.reading.dates.expressions import RELATIVE_DATE, find_date_expressions
 from aggregator.text.date_parsing import ParsedDate, parse_date
 from aggregator.text.named_times import MONTH
@@ -24,6 +25,7 @@ _LAST_MONTH = 12
 _MAX_LINE_CHARS = 300  # of a cell in which a date is searched
 _DAY_WITHOUT_YEAR = re.compile(rf"\b(?:{MONTH}\.? \d\d?|\d\d?(?:st|nd|rd|th)? {MONTH})\b", re.I)
 _RANGE_START = re.compile(r"\d(?:st|nd|rd|th)?\s*(?:[-–—&]|to|and)\s*$")
+_NUMBERED_NAME = re.compile(rf"\b{any_of('numbered', 'names')} ?\d+ ?[-–—] ", re.I)  # "Page 6 - " begins no range
 _WORD_AFTER_TIME = re.compile(r"\s*\(?\b(?![AP]M)[A-Z]{2,5}\)?$")  # as in "14:13 UK", which names no zone
 
 
@@ -58,9 +60,20 @@ def parse_published(text: str, now: datetime, is_day_first: bool | None) -> Pars
         raise
 
 
+def parse_spider_date(text: str, now: datetime) -> ParsedDate | None:
+    """Do the same for a date that a spider has set.
+
+    An import can be repeated with better dates, but a crawl cannot. So if a word precedes a day that could be a month,
+    as in "Thu 05/11/2026", the order is left to the parser.
+    """
+    if _depends_on_order(text) and not _NUMERIC_DATE.match(text) and not _NO_DATE.search(text):
+        return parse_date(text, now, is_day_first=None) or parse_published(text, now, None)
+    return parse_published(text, now, None)
+
+
 def _find_only_date(text: str) -> list[str]:
     """Return the forms in which a line's date may be parsed, or none. Raises BadInput if the line has several."""
-    dates = list(find_date_expressions(text)) if len(text) <= _MAX_LINE_CHARS else []
+    dates = list(find_date_expressions(_NUMBERED_NAME.sub("|", text))) if len(text) <= _MAX_LINE_CHARS else []
     if not dates:
         return []
     expression, before, after = dates[0]

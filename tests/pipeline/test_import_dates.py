@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from aggregator.errors import BadInput
-from aggregator.pipeline.import_dates import detect_day_first, parse_published
+from aggregator.pipeline.import_dates import detect_day_first, parse_published, parse_spider_date
 from aggregator.pipeline.import_guesses import parse_past_date
 
 NOW = datetime(2026, 11, 30, 12, tzinfo=UTC)
@@ -24,6 +24,8 @@ def parse(text: str, is_day_first: bool | None = None) -> str:
         ("Tuesday 17 November 2026 14:13, UK", "2026-11-17 14:13"),
         ("17 November 2026 14:13 UK", "2026-11-17 14:13"),
         ("Channel 4, 18 November 2026", "2026-11-18 00:00"),
+        ("Page 6 - 18 November 2026", "2026-11-18 00:00"),
+        ("Channel 4 – 18 November 2026", "2026-11-18 00:00"),
         ("By Ida Falk | Published Nov. 19, 2026 at 10:15 a.m. ET", "2026-11-19 15:15"),
         ("Glitter Post, 25/11/2026", "2026-11-25 00:00"),
     ],
@@ -39,6 +41,7 @@ def test_the_one_date_in_a_cell_is_taken(text: str, expected: str) -> None:
         ("Nov 17, updated Nov 18, 2026", "more than one date"),
         ("Posted 18 Nov 2026, updated 2 hours ago", "more than one date"),
         ("From 17 to 18 November 2026", "more than one date"),
+        ("Published 17 - 18 November 2026", "not a date"),
         ("Published 05/11/2026", "one of two days"),
         ("Thursday 05/11/2026 14:13, UK", "one of two days"),
         ("Room 12, 2026", "not a date"),
@@ -65,3 +68,9 @@ def test_the_words_around_a_date_do_not_change_it(rng: Random) -> None:
         printed = day.strftime(rng.choice(["%d %B %Y", "%B %d, %Y", "%Y-%m-%d", "%a %d %b %Y"]))
         after = rng.choice(["", ", UK", " (5 min read)", " by Ida Falk"])
         assert parse(before + printed + after) == f"{day:%Y-%m-%d} 00:00"
+
+
+def test_a_spider_may_put_a_weekday_before_a_day_that_could_be_a_month() -> None:
+    assert parse_spider_date("Mon 05/11/2026", NOW) == parse_spider_date("2026-05-11", NOW)
+    with pytest.raises(BadInput, match="one of two days"):
+        parse_spider_date("05/11/2026", NOW)

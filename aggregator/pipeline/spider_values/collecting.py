@@ -211,11 +211,11 @@ def _with_absolute_url(medium: Any, page: Page) -> dict[str, Any]:
 
 def _date_fields(name: str, value: Any, page: Page) -> dict[str, Any]:
     """Parse a date as an import does. A date of publication also sets the fields that describe it."""
-    from aggregator.pipeline.import_dates import parse_published  # imports dateparser, which most crawlers don't need
+    from aggregator.pipeline.import_dates import parse_spider_date  # imports dateparser, which few crawlers need
 
     text = f"{value:.0f}" if isinstance(value, int | float) else _to_line(value)
     try:
-        date = parse_published(text, page.fetched, is_day_first=None)
+        date = parse_spider_date(text, page.fetched)
     except BadInput:
         date = None
     is_short_number = text.isdigit() and len(text) < len("20261105")  # which would be read as a day of this month
