@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from aggregator.digest.outlets import outlet_name
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
+from aggregator.people.spelling.fold import key
 from aggregator.ranking.developments import is_denial, is_reversal
 from aggregator.ranking.headline import topic_words
 from aggregator.text.printable import comparison_key
@@ -43,8 +44,7 @@ def _retells(story: Story, group: Sequence[Story], zone: ZoneInfo) -> bool:
     people = _list_headline_people(story)
     if people != _list_headline_people(first)[: len(people)]:  # their order tells who sues whom
         return False
-    words = topic_words(story)
-    return bool(words) and words <= topic_words(first)
+    return bool(topic_words(story)) and set(key(story.title).split()) <= set(key(first.title).split())
 
 
 def _list_headline_people(story: Story) -> list[str]:

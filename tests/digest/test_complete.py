@@ -130,6 +130,7 @@ def test_a_retelling_of_the_same_day_shrinks_to_its_outlet(agency):
     "titles",
     [
         (f"{STAR} wins libel case against the evening paper", f"{STAR} loses libel case against the evening paper"),
+        (f"{STAR} in the remake", f"{STAR} out of the remake"),
         (f"{STAR} invites {STRANGER} to the ferry", f"{STRANGER} invites {STAR} to the ferry"),
     ],
 )
