@@ -62,7 +62,8 @@ def _select_items(run: Sequence[re.Match[str]]) -> Iterator[re.Match[str]]:
     if len(run) < MIN_ENTRIES:
         return
     entries = [index for index, line in enumerate(run) if _is_entry(line[0])]
-    if len(entries) < MIN_ENTRIES:
+    headline_count = sum(_may_be_headline(run[index][0]) for index in entries)
+    if len(entries) < MIN_ENTRIES or 2 * headline_count > len(entries):  # one or two titles may sound like headlines
         return
     for index, line in enumerate(run):
         text = _mask_works(line[0])
@@ -100,9 +101,15 @@ def _is_entry(line: str) -> bool:
     other_parts = _list_parts_beside_name(line)
     if other_parts is None or any(map(_is_clause, other_parts)):
         return False
-    if any(map(_refers_to_person, other_parts)) or _quotes_speech(line):
-        return False
     return sum(len(part.split()) for part in other_parts) <= MAX_OTHER_WORDS
+
+
+def _may_be_headline(line: str) -> bool:
+    """Whether an entry begins with a name, and goes on to tell of that person or to quote them."""
+    first_part, *other_parts = _SEPARATOR.split(_mask_works(line))
+    if not _is_full_name(first_part.split()):
+        return False
+    return any(_refers_to_person(part.strip()) for part in other_parts) or _quotes_speech(line)
 
 
 def _list_parts_beside_name(line: str) -> list[str] | None:

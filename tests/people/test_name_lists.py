@@ -81,6 +81,11 @@ def test_the_last_item_may_have_a_title_that_reads_like_a_headline(tagger):
     assert roles.keys() == {*IDS, "pell-anvers"}
 
 
+@pytest.mark.parametrize("form", ["Best actress: {} (All Her Boats)", "Best song: “I Will Row” – {}"])
+def test_a_title_after_a_category_makes_no_headline(tagger, form):
+    assert list_roles(tagger, *PROSE, *map(form.format, NAMES)) == list_roles(tagger, *PROSE, *NAMES) != {}
+
+
 def test_a_list_may_have_a_title_that_seems_to_tell_of_the_person(tagger):
     assert "pell-anvers" in list_roles(tagger, *PROSE, *NAMES, "Pell Anvers, Mother Of The Tides")
 

@@ -6,6 +6,7 @@ from itertools import islice
 
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND, Entry
+from aggregator.people.gazetteer.own_bands import MUSIC_KINDS
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
 from aggregator.people.matching.names import given_name, surname
@@ -64,6 +65,8 @@ def is_pair_of_strangers(
     if not words or not member_names or any(map(story.contains, member_names)):
         return False
     if (story.rules.TOPICS["music"] - story.rules.GENERIC_TOPIC_WORDS) & story.words:
+        return False
+    if any(map(story.contains, MUSIC_KINDS)):
         return False
     return all(_is_only_in_longer_names(story.passage("body"), word, meanings) for word in words)
 

@@ -1,5 +1,6 @@
 """Finds the names in a story's lists that link to a page about that person, and would be dropped as mere links."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import groupby, takewhile
@@ -15,6 +16,7 @@ MIN_ANNOUNCEMENT_WORDS = 3  # as in "The guests were:"; fewer are a label such a
 MAX_LINKED_SHARE = 0.5  # of the items; a list with more may be a menu, in which only the current page is no link
 MAX_LABELS = 3  # subheadings and short lines between a list and the text before it
 MIN_LINES = 3  # for names that only line breaks separate
+LINKING_VERB = re.compile(r"\b(?:is|are|was|were|include[sd]?)\b")  # a label of tags has none
 
 
 def find_linked_names(blocks: Sequence[Block]) -> list[Block]:
@@ -111,7 +113,7 @@ def _is_own_list(items: Sequence[Block], previous: Block, is_amid_text: bool) ->
     if len(bare_links) <= MAX_LINKED_SHARE * len(items):
         return len(items) > 1
     has_plain_name = any(_is_name(item) for item in items if item.link_density <= TEASER_LINK_DENSITY)
-    min_words = MIN_ANNOUNCEMENT_WORDS if is_amid_text else MIN_PROSE_WORDS
+    min_words = MIN_ANNOUNCEMENT_WORDS if is_amid_text or LINKING_VERB.search(previous.text) else MIN_PROSE_WORDS
     is_announced = previous.text.endswith(":") and previous.words >= min_words
     return _are_people(bare_links) and (has_plain_name or is_announced)
 

@@ -61,6 +61,7 @@ def test_two_strangers_with_the_names_of_a_duo_are_not_the_duo(names):
     tagger = build_tagger("Orrery & Wendle")
     assert list_roles(tagger, "Orrery and Wendle sued", f"Lawyers {names} were sued by a client.") == {}
     assert "orrery-wendle" in list_roles(tagger, "Orrery and Wendle sued", f"{names} were sued over an album.")
+    assert "orrery-wendle" in list_roles(tagger, "Orrery and Wendle sued", f"The duo were sued, said {names}.")
 
 
 @pytest.mark.parametrize("members", [(), ("tamsin-orrery", "caspar-wendle")])

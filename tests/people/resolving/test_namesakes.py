@@ -151,6 +151,10 @@ def test_a_title_that_is_not_attached_to_the_name_says_nothing(text: str) -> Non
     assert is_tagged("", text, ("singer",))
 
 
+def test_the_title_of_the_next_person_in_a_list_is_not_theirs() -> None:
+    assert is_tagged("NAME joins march", "NAME, Edwin Tarrant MP, and others spoke on Saturday.", ("actor",))
+
+
 def test_a_title_does_not_take_a_story_about_the_persons_own_work() -> None:
     assert is_tagged("Pop star turned MP NAME releases album", "NAME will release an album in May.", ("singer",))
     assert is_tagged("Star turned MP NAME returns to soap", "", ("actor",))

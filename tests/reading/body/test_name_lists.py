@@ -70,6 +70,11 @@ def test_one_linked_name_costs_no_name_in_any_layout(markup, ending):
     assert list_names_in_body(markup + ending) == list(NAMES)
 
 
+@pytest.mark.parametrize("label", ["The guests were:", "Here is the full cast:"])
+def test_a_closing_list_of_links_stays_if_a_sentence_announces_it(label):
+    assert list_names_in_body(f"<p>{label}</p>{make_list(NAMES, set(range(6)))}") == list(NAMES)
+
+
 @pytest.mark.parametrize(
     "markup",
     [
