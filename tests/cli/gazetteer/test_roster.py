@@ -194,3 +194,11 @@ def test_an_import_is_not_undone_while_another_roster_has_one_of_its_people(run:
     assert result.returncode
     assert "is on the roster 'Tour'" in result.stderr
     assert list_names(run) == [NEWCOMER]
+
+
+def test_a_row_fits_a_person_whose_occupation_the_people_file_spells_differently(
+    run: CliRunner, people_file: Path, tmp_path: Path
+) -> None:
+    people_file.write_text(f'[[person]]\nname = "{NEWCOMER}"\noccupations = ["actress"]\n', encoding="utf-8")
+    assert import_rows(run, tmp_path, f"{NEWCOMER},actress").returncode == 0
+    assert list_names(run) == [NEWCOMER]

@@ -135,7 +135,9 @@ def _is_compatible(row: PersonRow, person: KnownPerson) -> bool:
     if row.born and person.born:
         return abs(row.born - person.born) <= BIRTH_YEAR_TOLERANCE
     is_occupation_unknown = OTHER_OCCUPATION in (*person.occupations, *row.occupations)
-    return is_occupation_unknown or not person.occupations.isdisjoint(row.occupations)
+    # The people file may say "actress", which is "actor" in a row.
+    known_occupations = person.occupations.union(occupations.normalize_occupations(person.occupations))
+    return is_occupation_unknown or not known_occupations.isdisjoint(row.occupations)
 
 
 def _enrich_person(
