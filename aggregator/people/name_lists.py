@@ -105,7 +105,7 @@ def _is_entry(line: str) -> bool:
 
 
 def _may_be_headline(line: str) -> bool:
-    """Whether an entry begins with a name, and goes on to tell of that person or to quote them."""
+    """Whether an entry begins with a name, and goes on to describe or quote that person."""
     first_part, *other_parts = _SEPARATOR.split(_mask_works(line))
     if not _is_full_name(first_part.split()):
         return False
@@ -148,7 +148,7 @@ def _is_clause(part: str) -> bool:
 
 
 def _refers_to_person(part: str) -> bool:
-    """Whether capitalised words tell of the person or a relative: "Inside Her Barn", "Wife Seen On Yacht"."""
+    """Whether capitalised words are about the person or a relative: "Inside Her Barn", "Wife Seen On Yacht"."""
     words = key(part).split()
     if len(words) < MIN_CLAUSE_WORDS or not part[0].isupper() or not _has_capitals_of_title(part):
         return False

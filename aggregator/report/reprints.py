@@ -14,7 +14,7 @@ COPIES_PER_PAGE = 500
 
 @dataclass(frozen=True, slots=True)
 class Reprint:
-    """story: it may lack its text. outlet, original_outlet: their names."""
+    """A duplicate at another outlet than its original's, with the names of both. The story may lack its text."""
 
     story: Story
     outlet: str
@@ -23,7 +23,10 @@ class Reprint:
 
 @dataclass(frozen=True)
 class ReprintFinder:
-    """outlet: gives the name of a site's outlet. Outlets are compared by name, because one may have several sites."""
+    """Finds reprints. It compares outlets by name, because one may have several sites.
+
+    outlet: gives the name of a site's outlet.
+    """
 
     index: Index
     outlet: Callable[[str], str]

@@ -102,7 +102,7 @@ def _print_members(editor: RosterEditor, gazetteer: Gazetteer) -> None:
 
 
 def _plan_change(editor: RosterEditor, add: Sequence[str], remove: Sequence[str], names: PersonLookup) -> RosterPlan:
-    """Raises UnknownPerson or BadInput for a name that can't join or leave."""
+    """Return the change for these names. Raises UnknownPerson or BadInput if one can't join or leave."""
     if remove and not editor.member_ids:
         raise EmptyRoster(describe_empty_roster(names.gazetteer, editor.roster.name))
     joining = [_find_joining_id(name, names) for name in add]
