@@ -23,6 +23,8 @@ def ours() -> Extractor:
     """This project's extraction, date parsing and page classification."""
     from datetime import UTC, datetime
 
+    import trafilatura  # noqa: F401 - we would import it during the first page, and no peer's imports are timed
+
     from aggregator.drops import Drop
     from aggregator.model import Page
     from aggregator.reading import Reading
