@@ -38,9 +38,13 @@ def tag_people_in_band_name(
 
     They share the band's words, as a couple shares its nickname, so what a headline says of the band holds for them.
     A pair of words in another spelling than the band's stays free for the people whose short names they are.
+
+    A headline that singles out a member, as in "Fenn & Reed singer Al Fenn dies", is that member's news alone.
     """
-    parts = {part.name for part in iter_name_parts(passage, hit)} - passage.rules.FUNCTION_WORDS
     members = gazetteer.members(band_id)
+    if passage.field == "title" and not members.isdisjoint(story.people_in("title")):
+        return
+    parts = {part.name for part in iter_name_parts(passage, hit)} - passage.rules.FUNCTION_WORDS
     person_ids = {member for member in members if _has_name_among(gazetteer.entries[member], parts)}
     for name in parts:
         certain = (meaning for meaning in meanings.of(name) if meaning.is_common or not meaning.needs)

@@ -24,6 +24,12 @@ def test_a_duo_of_surnames_leaves_a_story_to_both_members():
     assert roles == {"orrery-wendle": "about", "tamsin-orrery": "about", "caspar-wendle": "about"}
 
 
+@pytest.mark.parametrize("printed", ["Orrery & Wendle Singer", "Orrery & Wendle's", "Orrery and Wendle Singer"])
+def test_a_headline_that_singles_out_a_member_is_her_news_alone(printed):
+    tagging = build_tagger("Orrery & Wendle").tag(f"{printed} Tamsin Orrery Dies at 80", "She was at home.", "en")
+    assert [mention.person for mention in tagging.mentions] == ["orrery-wendle", "tamsin-orrery"]
+
+
 def test_a_surname_alone_is_the_member_and_not_the_duo():
     tagging = build_tagger("Orrery & Wendle").tag("Orrery & Wendle cancel a tour", "On Monday, Orrery fell ill.", "en")
     assert [mention.person for mention in tagging.mentions if mention.field == "body"] == ["tamsin-orrery"]
