@@ -52,16 +52,23 @@ def _judge_headline_alone(story: StoryState, title: StoryPassage, hit: NameHit, 
     """
     if _begins_headline(title, hit):
         return True
+    if _is_beside_music_word(title, hit):
+        return None
     previous_word = title.adjacent_word_before(hit.start)
     if previous_word in title.rules.ARTICLES:
         return False
-    is_whole_phrase = _may_be_whole_phrase(title, hit)
-    if has_member and is_whole_phrase:
+    if has_member and _may_be_whole_phrase(title, hit):
         return True
     speaks_of_band = has_member or not story.words.isdisjoint(MUSIC_KINDS)
-    if speaks_of_band or (is_whole_phrase and previous_word not in title.rules.FUNCTION_WORDS):
-        return None
-    return False
+    follows_small_word = previous_word != "and" and previous_word in title.rules.FUNCTION_WORDS
+    return False if follows_small_word and not speaks_of_band else None
+
+
+def _is_beside_music_word(title: StoryPassage, hit: NameHit) -> bool:
+    """Whether the words stand as in "Former Open Water Drummer Dies" or "New Music From Open Water"."""
+    previous_start, _ = title.word_before(hit.start)
+    neighbours = title.adjacent_word_before(previous_start), title.name_after(hit.end).name
+    return not title.rules.TOPICS["music"].isdisjoint(neighbours)
 
 
 def _capitalises_every_word(passage: StoryPassage) -> bool:
@@ -108,9 +115,11 @@ def _begins_headline(title: StoryPassage, hit: NameHit) -> bool:
 
 
 def _may_be_whole_phrase(title: StoryPassage, hit: NameHit) -> bool:
-    """Whether the words neither follow an article nor describe a noun, unlike "A Big Night", "Open Water Swimming"."""
+    """Whether the words stand by themselves, unlike "A Big Night", "Skerry Open Water" or "Open Water Swimming"."""
     rules = title.rules
-    if title.adjacent_word_before(hit.start) in (*rules.ARTICLES, "the"):
+    previous_word = title.adjacent_word_before(hit.start)
+    is_after_name = previous_word.isalpha() and not is_dictionary_word(previous_word)
+    if is_after_name or previous_word in (*rules.ARTICLES, "the"):
         return False
     word = title.name_after(hit.end)
     if title.gap(hit.end, word.start) != " " or not word.name:

@@ -28,6 +28,11 @@ FILLER = "It rained all day. " * 30
         ("Rockers Open Water Announce Split", "The band said that their tour and album are off."),
         ("Label Drops Open Water", "Their third album sold badly, and so did the tour and its songs."),
         ("Why Open Water Fans Love The New Album", ""),
+        ("Former Open Water Drummer Dies At 54", "He died at his home on Sunday, his family said."),
+        ("Fan Dies At An Open Water Concert In Ely", "A man collapsed on Friday night."),
+        ("Friday Guide: New Music From Open Water, Al Fenn And More", "These are the releases of the week."),
+        ("Al Fenn And Open Water Smash A Record", "Their song tops the charts, and so does the album."),
+        ("Tamsin Orrery Blasts Open Water Over Wages", ""),
     ],
 )
 def test_the_band_is_tagged(title, body):
@@ -47,6 +52,7 @@ def test_the_band_is_tagged(title, body):
         ("Man Drowns In Open Water Near Pier", "He was found on Monday."),
         ("Swimmers Brave Open Water", "It was cold."),
         ("Lost On The Open Water For Days", ""),
+        ("Man Found Dead In Malibu Open Water", ""),
     ],
 )
 def test_ordinary_words_and_longer_names_are_not_the_band(title, body):
