@@ -33,6 +33,7 @@ def test_a_description_that_does_not_fit_marks_a_namesake(tag_ids: TagIds, body:
 @pytest.mark.parametrize(
     "body",
     [
+        "He had kissed Jane Oddlestone at the cocktail party.",
         "Jane Oddlestone, an actor and farmer's daughter, won the cup.",
         "Jane Oddlestone, the star of the show, won the cup.",
         "Jane Oddlestone, 43, won the cup.",
@@ -110,6 +111,7 @@ def test_somebody_who_is_listed_by_name_alone_keeps_the_news_that_gives_a_job(ti
         ("Pensioners lose their savings", "Plumber NAME took deposits. Merrowick was convicted on Friday."),
         ("Police arrest plumber NAME", ""),
         ("Savings lost", "Local plumber NAME, 54, of Ely, has been charged with fraud."),
+        ("Teacher NAME charged with arson", ""),
         ("NAME accused of theft", "Teacher NAME denies it."),
     ],
 )
