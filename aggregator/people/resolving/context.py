@@ -50,13 +50,18 @@ def score_meaning(
         return IDENTIFIED_SCORE
     if not is_one_word and (_follows_first_name(passage, hit) or _begins_other_name(meaning, hit, story, gazetteer)):
         return 0.0
-    if meaning.is_common:
-        is_doubtful = story.is_civic or (meaning.fame < WELL_KNOWN_FAME and story.is_off_topic)
-        if not is_doubtful:
-            return 1.0
+    if meaning.is_common and not _may_be_namesake(meaning, passage, story):
+        return 1.0
     if meaning.is_acronym and _is_stage_name_in_capitals(meaning, passage, hit, story, gazetteer):
         return LINKED_SCORE
     return _score_conditions(meaning, passage, hit, story, gazetteer)
+
+
+def _may_be_namesake(meaning: Meaning, passage: StoryPassage, story: StoryState) -> bool:
+    """Whether a common name needs further evidence. A headline gives a bare name only if its readers know it."""
+    if meaning.fame < WELL_KNOWN_FAME:
+        return story.is_civic or story.is_off_topic
+    return story.is_civic and passage.field != "title"
 
 
 def _score_conditions(

@@ -87,6 +87,12 @@ def test_a_well_known_persons_common_name_needs_evidence_only_off_topic() -> Non
     assert tag_ids("Union elects new leader", "Chris Pine won the ballot.") == set()
 
 
+def test_a_headline_about_politics_keeps_a_well_known_persons_common_name() -> None:
+    body = "The voters went to the ballot."
+    assert tag_ids("Union calls for inquiry into Chris Pine", body) == {"pine"}
+    assert tag_ids("Union calls for inquiry into John Walker", body) == set()
+
+
 def test_generic_topic_words_do_not_make_a_word_a_name() -> None:
     assert tag_ids("", "They track the Future of the record label with a chart.") == set()
     assert tag_ids("", "It was on the hip Future cover, track after track.") == set()
