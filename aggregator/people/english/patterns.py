@@ -68,6 +68,7 @@ AFFILIATION = re.compile(
     r" (?:of|from|at|for) (?:the|our|their) (?:[a-z-]+ ){0,2}(?:agency|association|bank|board|borough|bureau|church|"
     r"city|clinic|college|commission|committee|company|council|county|court|department|embassy|federation|firm|hospital|"
     r"institute|ministry|office|parish|police|regulator|school|society|town|union|university|village)\b|"
+    r" of (?:the|our|their) (?:[a-z-]+ ){0,2}party\b|"  # but not "at the launch party"
     r" (?:of|from|at) (?:[A-Z][\w.'’-]+ ){1,3}(?:& (?:Co|Sons|Partners)|Ltd|Inc|LLC|LLP|plc|Bank|Capital|Securities|"
     r"Council|Hospital|Police)\b|"
     r",? (?:aged )?[1-9]\d, of (?:no fixed|[A-Z])|"

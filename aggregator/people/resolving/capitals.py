@@ -68,7 +68,8 @@ def _is_beside_music_word(title: StoryPassage, hit: NameHit) -> bool:
     """Whether the words stand as in "Former Open Water Drummer Dies" or "New Music From Open Water"."""
     previous_start, _ = title.word_before(hit.start)
     neighbours = title.adjacent_word_before(previous_start), title.name_after(hit.end).name
-    return not title.rules.TOPICS["music"].isdisjoint(neighbours)
+    music_words = title.rules.TOPICS["music"] - title.rules.GENERIC_TOPIC_WORDS
+    return not music_words.isdisjoint(neighbours)
 
 
 def _capitalises_every_word(passage: StoryPassage) -> bool:
@@ -118,7 +119,8 @@ def _may_be_whole_phrase(title: StoryPassage, hit: NameHit) -> bool:
     """Whether the words stand by themselves, unlike "A Big Night", "Skerry Open Water" or "Open Water Swimming"."""
     rules = title.rules
     previous_word = title.adjacent_word_before(hit.start)
-    is_after_name = previous_word.isalpha() and not is_dictionary_word(previous_word)
+    may_be_verb = previous_word.endswith("s")  # the dictionary lacks "unfollows"
+    is_after_name = previous_word.isalpha() and not may_be_verb and not is_dictionary_word(previous_word)
     if is_after_name or previous_word in (*rules.ARTICLES, "the"):
         return False
     word = title.name_after(hit.end)

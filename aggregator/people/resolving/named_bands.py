@@ -18,6 +18,7 @@ from aggregator.people.spelling.fold import key
 
 CONFIDENCE = 0.9
 MAX_COMPARED_OCCURRENCES = 50  # in the text, for one word in the headline
+MAX_JOB_WORDS = 3  # between a band and its member: "former lead singer"
 
 _WORD = re.compile(r"\S+")
 _PAIR = re.compile(r"(\w+) (?:and )?(\w+)")  # folding removes "&"
@@ -38,11 +39,9 @@ def tag_people_in_band_name(
 
     They share the band's words, as a couple shares its nickname, so what a headline says of the band holds for them.
     A pair of words in another spelling than the band's stays free for the people whose short names they are.
-
-    A headline that singles out a member, as in "Fenn & Reed singer Al Fenn dies", is that member's news alone.
     """
     members = gazetteer.members(band_id)
-    if passage.field == "title" and not members.isdisjoint(story.people_in("title")):
+    if passage.field == "title" and _only_introduces_member(story, passage, hit, members):
         return
     parts = {part.name for part in iter_name_parts(passage, hit)} - passage.rules.FUNCTION_WORDS
     person_ids = {member for member in members if _has_name_among(gazetteer.entries[member], parts)}
@@ -55,6 +54,20 @@ def tag_people_in_band_name(
     story.add_mention(passage, hit, sorted(people), NAMED_BAND_RULE, CONFIDENCE)
     if _split_respelled_pair(hit, gazetteer.entries[band_id]):
         story.release(passage, hit)
+
+
+def _only_introduces_member(story: StoryState, title: StoryPassage, band: NameHit, members: Set[str]) -> bool:
+    """Whether a headline is one member's news: "Fenn & Reed singer Al Fenn dies", "Al Fenn of Fenn & Reed weds"."""
+    for mention, start in story.mentions_with_starts():
+        if mention.field != "title" or mention.person not in members:
+            continue
+        if start < band.start and title.adjacent_word_before(band.start) == "of":
+            return True
+        between = title.text.words[band.end : start].split()
+        is_job = all(word not in title.rules.FUNCTION_WORDS | title.rules.PERSON_VERBS for word in between)
+        if start > band.start and is_job and len(between) <= MAX_JOB_WORDS:
+            return True
+    return False
 
 
 def is_pair_of_strangers(

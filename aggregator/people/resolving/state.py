@@ -203,10 +203,6 @@ class StoryState:
         """Return the ids of the people whose mention ends at the offset."""
         return frozenset(self._ids_by_boundary.get((passage.field, end), ()))
 
-    def people_in(self, field: Field) -> frozenset[str]:
-        """Return the ids of the people who have a mention in the title, or in the body."""
-        return frozenset(mention.person for mention, _ in self.mentions_with_starts() if mention.field == field)
-
     def contains(self, name: str) -> bool:
         """Whether the folded name occurs in the title or the body."""
         if not self.words.issuperset(name.split()):  # much faster than searching a long text

@@ -32,7 +32,7 @@ FILLER = "It rained all day. " * 30
         ("Fan Dies At An Open Water Concert In Ely", "A man collapsed on Friday night."),
         ("Friday Guide: New Music From Open Water, Al Fenn And More", "These are the releases of the week."),
         ("Al Fenn And Open Water Smash A Record", "Their song tops the charts, and so does the album."),
-        ("Tamsin Orrery Blasts Open Water Over Wages", ""),
+        ("Tamsin Orrery Unfollows Open Water Over Wages", ""),
     ],
 )
 def test_the_band_is_tagged(title, body):
@@ -52,6 +52,7 @@ def test_the_band_is_tagged(title, body):
         ("Man Drowns In Open Water Near Pier", "He was found on Monday."),
         ("Swimmers Brave Open Water", "It was cold."),
         ("Lost On The Open Water For Days", ""),
+        ("Swimmer Sets An Open Water Record", "She trains to the songs of her favourite album."),
         ("Man Found Dead In Malibu Open Water", ""),
     ],
 )

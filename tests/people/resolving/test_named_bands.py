@@ -24,10 +24,22 @@ def test_a_duo_of_surnames_leaves_a_story_to_both_members():
     assert roles == {"orrery-wendle": "about", "tamsin-orrery": "about", "caspar-wendle": "about"}
 
 
-@pytest.mark.parametrize("printed", ["Orrery & Wendle Singer", "Orrery & Wendle's", "Orrery and Wendle Singer"])
+@pytest.mark.parametrize("printed", ["Orrery & Wendle Lead Singer", "Orrery & Wendle's", "Orrery and Wendle Singer"])
 def test_a_headline_that_singles_out_a_member_is_her_news_alone(printed):
     tagging = build_tagger("Orrery & Wendle").tag(f"{printed} Tamsin Orrery Dies at 80", "She was at home.", "en")
     assert [mention.person for mention in tagging.mentions] == ["orrery-wendle", "tamsin-orrery"]
+
+
+@pytest.mark.parametrize(
+    ("title", "is_tagged"),
+    [
+        ("Tamsin Orrery of Orrery & Wendle weds", False),
+        ("Tamsin Orrery announces Orrery & Wendle split", True),
+        ("Orrery & Wendle arrested after brawl, Tamsin Orrery says", True),
+    ],
+)
+def test_the_other_member_keeps_the_news_of_the_whole_duo(title, is_tagged):
+    assert ("caspar-wendle" in list_roles(build_tagger("Orrery & Wendle"), title, "")) == is_tagged
 
 
 def test_a_surname_alone_is_the_member_and_not_the_duo():

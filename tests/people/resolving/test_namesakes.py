@@ -18,6 +18,7 @@ TagIds = Callable[..., set[str]]
         "Jane Oddlestone, the party's treasurer, has resigned. Oddlestone cited her health.",
         "Jane Oddlestone the historian spoke first.",
         "Jane Oddlestone of the water board said that it would rain.",
+        "Jane Oddlestone of the ruling party won the seat.",
         "Jane Oddlestone of Barton & Co sees the shares at 40 pounds.",
         "Jane Oddlestone, 41, of Ely, was fined.",
         "Jane Oddlestone (Lib Dem) holds the seat.",
@@ -112,6 +113,7 @@ def test_somebody_who_is_listed_by_name_alone_keeps_the_news_that_gives_a_job(ti
         ("Police arrest plumber NAME", ""),
         ("Savings lost", "Local plumber NAME, 54, of Ely, has been charged with fraud."),
         ("Teacher NAME charged with arson", ""),
+        ("Teacher NAME charged with killing neighbour", ""),
         ("NAME accused of theft", "Teacher NAME denies it."),
     ],
 )
