@@ -17,9 +17,8 @@ from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.publisher_signals import PublisherSignals
 from aggregator.operations.takedown.gate import TakedownGate
 from aggregator.pipeline.batch import Batch
-from aggregator.pipeline.consent_teasers import reject_consent_teaser
 from aggregator.pipeline.edit_check import EditChecker
-from aggregator.pipeline.error_pages import is_brief_with_error, is_error, reject_error_notice
+from aggregator.pipeline.error_pages import is_brief_with_error, is_error, reject_consent_teaser, reject_error_notice
 from aggregator.pipeline.failed_pages import FailedPages
 from aggregator.pipeline.identity import has_fetch
 from aggregator.pipeline.item import Item

@@ -8,7 +8,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.drops import Consent
 from aggregator.model import HEADLINE, Page, Story
-from aggregator.pipeline.consent_teasers import reject_consent_teaser
+from aggregator.pipeline.error_pages import reject_consent_teaser
 from aggregator.pipeline.read_stages import ReadPipeline
 from tests.support.pages import FETCHED, make_article, make_page
 
