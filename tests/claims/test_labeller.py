@@ -7,7 +7,7 @@ from unittest.mock import Mock
 import pytest
 
 from aggregator.attribution import Attributor
-from aggregator.claims import label_text, main_claim
+from aggregator.claims import label_text
 from aggregator.claims.quotable import MAX_BODY_CHARS, MAX_SENTENCE_CHARS
 from aggregator.model import Claim, Evidence
 from tests.support.effort import measure_effort
@@ -46,7 +46,7 @@ def get_label(title: str, body: str = "") -> str | None:
 )
 def test_a_label_has_its_status(title: str, body: str, label: str, status: str | None) -> None:
     assert get_label(title, body) == label
-    assert main_claim(title, body).status == status
+    assert label_text(title, body)[1].status == status
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,9 @@ from threading import Event
 
 from aggregator.store.holder import LeaseHolder
 
-PRINT_HOLDER = "import json; from aggregator.store.holder import Holder; print(json.dumps(Holder.current().to_dict()))"
+PRINT_HOLDER = (
+    "import json; from aggregator.store.holder import LeaseHolder; print(json.dumps(LeaseHolder.current().to_dict()))"
+)
 
 
 def test_the_current_process_has_not_ended() -> None:
