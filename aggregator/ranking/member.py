@@ -7,7 +7,7 @@ from typing import Self
 from aggregator.clusters.citations import cite
 from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.news import news_happenings, own_happenings
-from aggregator.model import Attribution, Citation, Claim, Evidence, Mention, Profile, Story, TaggedPerson, UnlinkedName
+from aggregator.model import Attribution, Citation, Evidence, Mention, Profile, Story, TaggedPerson, UnlinkedName
 from aggregator.ranking.weight import MAJOR_HAPPENINGS, is_major_news
 from aggregator.ranking.wording import MAX_CHARS
 
@@ -33,7 +33,6 @@ class Member:
     profile: Profile
     people: tuple[TaggedPerson, ...] = ()
     language: str | None = None
-    claim: Claim | None = None
     credits: tuple[Attribution, ...] = ()
     is_copy: bool = False
     citation: Citation | None = None
@@ -79,7 +78,6 @@ class Member:
             people=story.people,
             names=story.names,
             language=story.language,
-            claim=story.main_claim,
             credits=story.attributions,
             is_copy=story.duplicate_of is not None,
             citation=cite(story) if not story.is_withdrawn else None,

@@ -107,11 +107,6 @@ def test_the_api_gives_every_status_with_its_sentence(client: TestClient) -> Non
     assert detail["cluster"]["citation"]["sentence"] == DENIAL
     assert detail["cluster"]["citation"]["url"] == DENIAL_STORY.url
     assert [group["citation"]["sentence"] for group in detail["evidence"]] == [RUMOUR, DENIAL]
-    assert [turn["sentence"] for turn in detail["cluster"]["turns"]] == [DENIAL, RUMOUR]
-    assert [(word["line"]["word"], word["sentence"]) for word in detail["words"]] == [
-        ("Denial reported", DENIAL),
-        ("Unnamed source", RUMOUR),
-    ]
 
 
 def test_feeds_and_exports_have_the_label_with_its_sentence(client: TestClient) -> None:
