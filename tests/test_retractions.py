@@ -12,6 +12,7 @@ from lxml import html
 
 from aggregator import digest, report
 from aggregator.config import Config
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index import open_index
 from aggregator.model import Evidence, Fetch, Mention, Notice
 from aggregator.query.nodes import Between, Everything
@@ -150,7 +151,7 @@ def test_feeds_mark_a_retracted_headline(client, name, output_format):
     assert find_unmarked_in_text("\n\n".join(titles)) == []
 
 
-@pytest.mark.parametrize("output_format", digest.FORMATS)
+@pytest.mark.parametrize("output_format", FILE_FORMATS)
 def test_a_digest_leaves_out_a_retracted_headline(index, output_format):
     edition = digest.compose(index, digest.gather(index, NOON.date(), NOW), per_person=5)
     assert edition.stories

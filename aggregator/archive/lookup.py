@@ -11,13 +11,14 @@ from pathlib import Path
 
 from aggregator.archive import runs
 from aggregator.archive.packed import PackedReader
+from aggregator.archive.record_format import GZIP_START, GZIP_WBITS
 from aggregator.archive.runs import DONE, INCOMING
 from aggregator.model import Page
 
 MAX_CACHED_FILES = 256
 SCAN_BYTES = 1 << 20
 HEAD_BYTES = 8_192  # of a record; its date follows its URL
-GZIP_START = re.compile(runs.GZIP_START)
+GZIP_START_PATTERN = re.compile(GZIP_START)
 RECORD_DATE = re.compile(rb"WARC/.+\n(?:.+\r\n)*?WARC-Date: (\S+)\r")
 
 
@@ -54,7 +55,7 @@ def _read_offsets(path: Path, inode: int, size_bytes: int) -> Mapping[datetime, 
         return offsets
     for offset, compressed in _find_gzip_starts(path, size_bytes):
         with suppress(zlib.error, ValueError):  # the same bytes also occur inside records
-            if date := RECORD_DATE.match(zlib.decompressobj(runs.GZIP_WBITS).decompress(compressed, HEAD_BYTES)):
+            if date := RECORD_DATE.match(zlib.decompressobj(GZIP_WBITS).decompress(compressed, HEAD_BYTES)):
                 offsets[datetime.fromisoformat(date[1].decode())].append(offset)
     return offsets
 
@@ -65,5 +66,5 @@ def _find_gzip_starts(path: Path, size_bytes: int) -> Iterator[tuple[int, bytes]
         for offset in range(0, size_bytes, SCAN_BYTES):
             file.seek(offset)
             chunk = file.read(SCAN_BYTES + HEAD_BYTES)
-            starts = (match.start() for match in GZIP_START.finditer(chunk))
+            starts = (match.start() for match in GZIP_START_PATTERN.finditer(chunk))
             yield from ((offset + start, chunk[start : start + HEAD_BYTES]) for start in starts if start < SCAN_BYTES)

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from aggregator.archive import packed, runs
 from aggregator.archive.packed import PackedReader, PackedRecord, TableRow
+from aggregator.archive.record_format import DAMAGE_ERRORS, GZIP_WBITS, parse_pages, read_gzip_members
 from aggregator.archive.rewriting import COMPACTION_SUFFIX, write_atomically
 
 log = logging.getLogger(__name__)
@@ -33,10 +34,10 @@ def locate_records(path: Path) -> list[RecordLocation] | None:
     locations = []
     try:
         with path.open("rb") as file:
-            for start, end, data in runs.read_gzip_members(file):
-                ((page, _),) = runs.parse_pages(data)
+            for start, end, data in read_gzip_members(file):
+                ((page, _),) = parse_pages(data)
                 locations.append(RecordLocation(page.site, page.url, page.fetched, path, start, end, _hash(data)))
-    except runs.DAMAGE_ERRORS as error:
+    except DAMAGE_ERRORS as error:
         log.warning("archive file is not compacted, because it is damaged or not ours (%s) path=%s", error, path)
         return None
     return locations
@@ -61,7 +62,7 @@ def _read_sorted(locations: list[RecordLocation]) -> Iterator[PackedRecord]:
     for position, location in sorted(enumerate(locations), key=lambda item: item[1]):
         with location.path.open("rb") as file:
             file.seek(location.start)
-            data = zlib.decompress(file.read(location.end - location.start), runs.GZIP_WBITS)
+            data = zlib.decompress(file.read(location.end - location.start), GZIP_WBITS)
         yield TableRow(position, runs.run_name(location.path), location.fetched, len(data)), data
 
 

@@ -8,7 +8,9 @@ from pathlib import Path
 from typing import BinaryIO
 
 from aggregator.archive import runs
+from aggregator.archive.locks import open_exclusive
 from aggregator.archive.packed import PackedReader, copy_range
+from aggregator.archive.record_format import DAMAGE_ERRORS, GZIP_WBITS, parse_pages
 from aggregator.archive.rewriting import REMOVAL_SUFFIX, write_atomically
 from aggregator.archive.runs import ArchivedPage
 from aggregator.errors import ArchiveFull
@@ -29,7 +31,7 @@ def remove_pages(path: Path, is_unwanted: PageFilter, damage: list[int] | None =
     damage: an empty list, which gets the offsets of the parts that may still hold unwanted pages.
     """
     try:
-        with runs.open_exclusive(path) as file:
+        with open_exclusive(path) as file:
             return _remove_from_locked_file(path, file, is_unwanted, [] if damage is None else damage)
     except FileNotFoundError:  # it was moved or deleted after it was listed
         return 0
@@ -64,8 +66,8 @@ def _read_all(path: Path, file: BinaryIO, damage: list[int]) -> Iterator[Archive
         yield record
     if damage == [end] and not runs.is_packed(path):
         file.seek(end)
-        with suppress(*runs.DAMAGE_ERRORS):
-            ((page, error),) = runs.parse_pages(zlib.decompressobj(runs.GZIP_WBITS).decompress(file.read()))
+        with suppress(*DAMAGE_ERRORS):
+            ((page, error),) = parse_pages(zlib.decompressobj(GZIP_WBITS).decompress(file.read()))
             damage.clear()
             yield ArchivedPage(page, error, end, file.tell())
 

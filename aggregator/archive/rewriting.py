@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from aggregator.archive import runs
+from aggregator.archive.locks import lock_directory, try_lock
 from aggregator.text.files import replace_file
 
 COMPACTION_SUFFIX, REMOVAL_SUFFIX = ".joining", ".part"  # of their temporary files
@@ -21,11 +22,11 @@ def write_atomically(path: Path, suffix: str) -> Iterator[BinaryIO]:
 
 def delete_leftovers(folder: Path) -> None:
     """Delete the archive's abandoned temporary files. They only hold copies of pages."""
-    with runs.lock_directory(folder / runs.DONE):
+    with lock_directory(folder / runs.DONE):
         for path in (folder / runs.DONE).glob(f"*{COMPACTION_SUFFIX}"):
             path.unlink(missing_ok=True)
         for path in folder.glob(f"*/*.warc.*{REMOVAL_SUFFIX}"):
             original = path.with_suffix("")
-            with runs.try_lock(original) as has_lock:
+            with try_lock(original) as has_lock:
                 if has_lock or not original.exists():
                     path.unlink(missing_ok=True)

@@ -159,11 +159,6 @@ class HostThrottles:
         """Whether any host was given up."""
         return any(host.is_given_up for host in self._throttles.values())
 
-    def forget_blocks(self) -> None:
-        """Count the pages that hosts have blocked in a row from zero again."""
-        for host in self._throttles.values():
-            host.track_blocked(False)
-
     def start_afresh(self) -> None:
         """Forget all but `earlier_pauses`, as a new crawl would. No request may be on its way."""
         self._throttles.clear()

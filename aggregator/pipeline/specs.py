@@ -43,11 +43,6 @@ def is_own_plain_spider(spider_class: type) -> bool:
     return hasattr(spider_class, "name") and not is_built_in and not is_news_spider(spider_class)
 
 
-def load_specs(modules: Sequence[str]) -> dict[str, Spec]:
-    """Return the spec of each spider, by name. Raises BadSetting if a module cannot be imported."""
-    return describe_spiders(load_spiders(modules), modules)
-
-
 def load_working_specs(modules: Sequence[str]) -> dict[str, Spec]:
     """Return the spec of each spider whose file is not broken, by name. The others are logged."""
     return describe_spiders(load_working_spiders(modules), modules)

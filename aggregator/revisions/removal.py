@@ -8,7 +8,6 @@ from aggregator.model import Absence
 GONE_STATUSES = frozenset({404, 410})
 CONFIRMATION_DELAY = timedelta(hours=1)  # a broken deployment is usually fixed by then
 DELIBERATE_REASONS = frozenset({"http 410", "taken down"})
-REASONS = DELIBERATE_REASONS | {"http 404", "not found", "redirected"}
 
 
 def merge_absences(first: Iterable[Absence], second: Iterable[Absence]) -> tuple[Absence, ...]:

@@ -15,7 +15,7 @@ from aggregator.errors import BLOCKED_STATUSES, NOT_REQUESTED, AggregatorError
 from aggregator.fetch.content_signals import TDM_FILE, file_reserves_mining
 from aggregator.fetch.failures import CrawlerBlocked, RobotsForbidden, TlsFailed, TooLarge
 from aggregator.fetch.reasons import failure_reason
-from aggregator.model import HEADLINE, Page, Story
+from aggregator.model import Page, Story
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import SiteState, site_state
 from aggregator.pipeline.item import Item
@@ -87,11 +87,6 @@ class SiteCheck:
     def problems(self) -> list[Finding]:
         """The findings that make the check fail."""
         return [finding for finding in self.findings if finding.problem and _is_required(finding)]
-
-    @property
-    def has_headlines_only(self) -> bool:
-        """Whether the site blocks its pages, so that the sample is a headline story."""
-        return self.story is not None and self.story.kind == HEADLINE
 
     @property
     def is_good(self) -> bool:

@@ -33,12 +33,6 @@ def is_spreadsheet(path: Path) -> bool:
             return part.read(len(MIME_TYPE)) == MIME_TYPE
 
 
-def read_sheets(path: Path) -> list[list[list[str]]]:
-    """Like `stream_sheets`, but with all rows in memory."""
-    with stream_sheets(path) as sheets:
-        return [list(rows) for rows in sheets]
-
-
 @contextmanager
 def stream_sheets(path: Path) -> Iterator[list[Iterator[list[str]]]]:
     """For each sheet, an iterator over its rows as text. Only one row at a time is in memory.

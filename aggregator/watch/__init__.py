@@ -3,7 +3,6 @@
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import (
     add_watch,
-    get_secret,
     get_watch,
     list_watches,
     pause_watch,
@@ -20,7 +19,6 @@ __all__ = [
     "Watch",
     "WatchQueryParser",
     "add_watch",
-    "get_secret",
     "get_watch",
     "list_watches",
     "pause_watch",

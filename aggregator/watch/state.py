@@ -195,14 +195,3 @@ def suspended_channels(index: Index, names: Collection[str] = ()) -> Iterator[st
         for failure in from_dict(WatchState, entry.value).health:
             if failure.parked:
                 yield f"{entry.key} {parse_channel(failure.channel).display_name}: {failure.error}"
-
-
-def last_bulletin_times(index: Index) -> dict[str, datetime]:
-    """By watch name. Watches without a bulletin are left out."""
-    times: dict[str, datetime] = {}
-    for entry in index.list_entries(ALERT_KIND):
-        name, slash, _ = entry.key.partition("/")
-        if slash:
-            at = datetime.fromisoformat(entry.value["bulletin"]["at"])
-            times[name] = max(at, times.get(name, at))
-    return times

@@ -42,11 +42,6 @@ def list_earlier_versions(index: Index, watch: Watch) -> list[Watch]:
     return [from_dict(Watch, {**to_dict(watch), **fields}) for fields in earlier]
 
 
-def get_secret(index: Index, name: str) -> str:
-    """The secret from which a watch's signing keys and its first feed URL are derived. Raises UnknownWatch."""
-    return str(_get_entry(index, name).value["secret"])
-
-
 def get_feed_secret(index: Index, name: str) -> str:
     """The secret from which a watch's current feed URL is derived. Raises UnknownWatch."""
     value = _get_entry(index, name).value

@@ -8,6 +8,7 @@ import pytest
 
 from aggregator.archive import compaction, runs
 from aggregator.archive.compaction import compact
+from aggregator.archive.locks import open_exclusive
 from aggregator.archive.runs import DONE, INCOMING, ArchiveWriter
 from aggregator.model import Page
 from tests.support.waiting import WAIT_LIMIT_S
@@ -88,7 +89,7 @@ def interrupt(path: Path, missing_ok: bool = False) -> None:
 def test_pages_removed_during_a_compaction_stay_removed(folder: Path) -> None:
     first = runs.list_files(folder, DONE)[0]
     with ThreadPoolExecutor(1) as pool:
-        with runs.open_exclusive(first):  # as a removal of pages does
+        with open_exclusive(first):  # as a removal of pages does
             compacting = pool.submit(compact, folder, NOW)
             scratch = first.with_suffix(".scratch")
             pages = [*runs.read_records(runs.list_files(folder, DONE)[1])]

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive import runs
+from aggregator.archive.locks import lock_directory, try_lock
 from aggregator.archive.removal import remove_pages
 from aggregator.people.gazetteer.changes import record
 from tests.support.archive_runs import write_archive
@@ -31,14 +31,14 @@ def _imitate_nfs(monkeypatch):
 
 def test_one_process_at_a_time_replays_or_cleans_a_file(tmp_path):
     path = write_archive(tmp_path, 2)
-    with runs.try_lock(path) as first, runs.try_lock(path) as second:
+    with try_lock(path) as first, try_lock(path) as second:
         assert (first, second) == (True, False)
     assert remove_pages(path, lambda _: True) == 2
 
 
 def test_compaction_waits_for_a_reader(tmp_path):
     done = write_archive(tmp_path, 2).parent
-    with runs.lock_directory(done), pytest.raises(BlockingIOError), runs.lock_directory(done, exclusive=True):
+    with lock_directory(done), pytest.raises(BlockingIOError), lock_directory(done, exclusive=True):
         pass
 
 
@@ -60,5 +60,5 @@ def test_a_read_only_archive_can_be_locked_for_a_replay(tmp_path, monkeypatch):
 
     for method in ("open", "touch"):
         monkeypatch.setattr(Path, method, open_read_only)
-    with runs.lock_directory(path.parent), runs.try_lock(path) as has_lock:
+    with lock_directory(path.parent), try_lock(path) as has_lock:
         assert has_lock

@@ -18,6 +18,7 @@ from warcio.archiveiterator import ArchiveIterator
 from aggregator.archive import compaction, packed, runs
 from aggregator.archive.compaction import compact
 from aggregator.archive.foreign import DamagedArchive, ForeignReader
+from aggregator.archive.locks import open_exclusive
 from aggregator.archive.lookup import find_pages
 from aggregator.archive.removal import remove_pages
 from aggregator.archive.runs import DONE
@@ -216,7 +217,7 @@ def test_abandoned_temporary_files_are_deleted(tmp_path: Path) -> None:
     busy, idle, *_ = runs.list_files(tmp_path, DONE)
     for name in (f"{busy.name}.part", f"{idle.name}.part", "gone.warc.gz.part", "gone.warc.joining"):
         (tmp_path / DONE / name).touch()
-    with runs.open_exclusive(busy):
+    with open_exclusive(busy):
         compact(tmp_path, LATER)
     assert [path.name for path in (tmp_path / DONE).iterdir() if path.suffix != ".gz"] == [f"{busy.name}.part"]
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from aggregator.channels import ChatItem, Message
-from aggregator.channels.chat import chat_payload, chat_payloads, endpoint
+from aggregator.channels.chat import chat_payloads, endpoint
 from aggregator.channels.message import NotDelivered, Unsubscribed
 from aggregator.channels.webhook import WebhookClient
 from tests.support.newsroom import NOON
@@ -107,13 +107,13 @@ def test_discord_shows_a_preview_only_for_a_single_headline(count: int, flags: i
 
 
 def test_discord_mentions_are_disabled() -> None:
-    payload = chat_payload(DISCORD, MESSAGE)
+    (payload,) = chat_payloads(DISCORD, MESSAGE)
     assert payload is not None
     assert payload["allowed_mentions"] == {"parse": []}
 
 
 def test_teams_gets_an_adaptive_card() -> None:
-    payload = chat_payload(TEAMS, MESSAGE)
+    (payload,) = chat_payloads(TEAMS, MESSAGE)
     assert payload is not None
     assert payload["type"] == "message"
     assert payload["attachments"][0]["contentType"] == "application/vnd.microsoft.card.adaptive"
@@ -172,7 +172,7 @@ def test_status_404_unsubscribes_only_a_discord_webhook(hook: WebhookReceiver, u
 
 
 def test_a_slack_workflow_gets_plain_strings_as_variables() -> None:
-    assert chat_payload(SLACK_WORKFLOW, replace(MESSAGE, data={"type": "alerts", "alerts": [{}]})) == {
+    assert chat_payloads(SLACK_WORKFLOW, replace(MESSAGE, data={"type": "alerts", "alerts": [{}]}))[0] == {
         "id": "1f",
         "at": NOON.isoformat(),
         "series": "harbour",
@@ -199,7 +199,7 @@ def test_the_ntfy_endpoint_keeps_the_auth_parameter() -> None:
     ],
 )
 def test_an_ordinary_webhook_gets_no_chat_payload(url: str) -> None:
-    assert chat_payload(url, MESSAGE) is None
+    assert not chat_payloads(url, MESSAGE)
 
 
 def test_the_chat_service_is_detected_from_the_url(hook: WebhookReceiver) -> None:
@@ -238,7 +238,7 @@ def test_other_chat_services_get_their_own_link_syntax_and_no_mentions(url: str,
 
 
 def test_telegram_gets_the_chat_id_from_the_url() -> None:
-    payload = chat_payload("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", MESSAGE)
+    (payload,) = chat_payloads("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", MESSAGE)
     assert payload is not None
     assert payload["chat_id"] == "-100"
     assert payload["parse_mode"] == "HTML"
@@ -248,13 +248,13 @@ def test_push_services_get_a_title_a_text_and_a_link() -> None:
     message = replace(MESSAGE, subject="harbour: Odalys", headlines=(FERRY,))
     url = "https://ntfy.example/our-news"
     expected = {"title": "harbour: Odalys", "message": "Quay @everyone"}
-    assert chat_payload(url, message) == {
+    assert chat_payloads(url, message)[0] == {
         "topic": "our-news",
         **expected,
         "click": "https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce",
     }
     assert endpoint(url) == "https://ntfy.example/"
-    assert chat_payload("https://push.example/message?token=A.b", message) == expected
+    assert chat_payloads("https://push.example/message?token=A.b", message)[0] == expected
     assert endpoint("https://push.example/message?token=A.b") == "https://push.example/message?token=A.b"
 
 

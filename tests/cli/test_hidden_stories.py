@@ -10,7 +10,7 @@ import pytest
 
 import aggregator
 from aggregator.config import Config
-from aggregator.digest import FORMATS
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index import Index, open_configured_index
 from aggregator.model import Evidence, Mention, Story
 from aggregator.programs.assistants import AssistantTools
@@ -68,7 +68,7 @@ def read_commands(run: CliRunner) -> Outputs:
         f"threads show {THREAD}",
         f"report {ODALYS.id} --period {DAY} --out -",
         f"digest {DAY} --celebrity {ODALYS.id} --out -",
-        *(f"digest {DAY} --format {form} --out -" for form in FORMATS),
+        *(f"digest {DAY} --format {form} --out -" for form in FILE_FORMATS),
     ):
         result = run(*command.split())
         assert result.returncode == 0, result.stderr

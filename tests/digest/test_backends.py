@@ -6,7 +6,8 @@ from secrets import token_hex
 
 import pytest
 
-from aggregator.digest import FORMATS, render
+from aggregator.digest import render
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.updates import update_edition
 from aggregator.index import Index, open_index
 from aggregator.model import Notice
@@ -43,7 +44,7 @@ def test_both_backends_give_the_same_digest(index: Index, elasticsearch: str) ->
     assert embedded.returns
     assert embedded.newcomers
     assert embedded.changes
-    assert [render(embedded, form) for form in FORMATS] == [render(remote, form) for form in FORMATS]
+    assert [render(embedded, form) for form in FILE_FORMATS] == [render(remote, form) for form in FILE_FORMATS]
 
 
 @pytest.mark.elasticsearch

@@ -13,8 +13,9 @@ import pytest
 from lxml import etree
 
 from aggregator.channels.chat import chat_payloads
-from aggregator.digest import FORMATS, StoredDigest, render
+from aggregator.digest import StoredDigest, render
 from aggregator.digest.clip_parts import list_shorter
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.model import Notice
 from aggregator.people.gazetteer.notation import slug
 from aggregator.watch import digest_messages
@@ -376,7 +377,7 @@ def test_a_removal_reaches_lines_retellings_counts_and_the_night(agency, remove)
     night = make_news("tie", f"{SMALL} wears a tie", at=NIGHT)
     agency.add(*stories, night)
     agency.add_event(*retold)
-    paths = [agency.write(form) for form in FORMATS]
+    paths = [agency.write(form) for form in FILE_FORMATS]
     text = agency.read()
     line = next(story for story in stories if f"- [{story.title}]" in text)
     counted = next(story for story in stories if story.url not in text)

@@ -5,7 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from aggregator.digest import FORMATS, Format, gather, render
+from aggregator.digest import Format, gather, render
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.redaction import redact_edition
 from aggregator.digest.selection import PROMOTION
 from aggregator.index import Index
@@ -62,7 +63,7 @@ def test_every_event_is_in_the_line_up_once(rng: random.Random) -> None:
         assert sum(events[int(slot.id)].thread == "x" for slot in slots) <= 2
 
 
-@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("form", FILE_FORMATS)
 @pytest.mark.usefixtures("long_digests")
 def test_a_digest_links_the_other_events_of_a_thread(index: Index, form: Format) -> None:
     store_as_separate_events(
@@ -153,7 +154,7 @@ def test_a_line_without_a_summary_needs_several_outlets_or_a_denial(index: Index
     assert [line.title.split()[-1] for line in lines] == ["wide", "denied"]
 
 
-@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("form", FILE_FORMATS)
 def test_an_editors_notes_are_shown(index: Index, form: Format) -> None:
     edition = compose_digest(index, make_outlet_story("quay"))
     edition = replace(edition, editor_note="Good morning", events=(replace(edition.events[0], editor_note="See this"),))

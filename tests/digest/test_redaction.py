@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.digest import FORMATS, DigestStore, file_name, render
+from aggregator.digest import DigestStore, file_name, render
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.redaction import redact_digests, redact_edition
 from aggregator.errors import BadInput
 from tests.support.digests import DAY, save_digest
@@ -40,7 +41,7 @@ def test_a_digest_without_the_story_is_unchanged() -> None:
     assert redact_edition(EDITION, lambda id, url: False) == EDITION
 
 
-@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("form", FILE_FORMATS)
 def test_rendered_files_are_rewritten_without_the_story(tmp_path: Path, form: str) -> None:
     edition = replace(EDITION, changes=(replace(CHANGE, title="Harbour scandal", note="Harbour scandal"),))
     save_digest(DigestStore(tmp_path, "UTC"), edition, "1")

@@ -8,7 +8,6 @@ import pytest
 from lxml import etree
 
 from aggregator.digest import (
-    FORMATS,
     Edition,
     Format,
     Section,
@@ -16,6 +15,7 @@ from aggregator.digest import (
     file_name,
     render,
 )
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.quotes import CreditedQuote
 from aggregator.digest.render import headline
 from tests.support.editions import BRIEF, CHANGE, EDITION, EMPTY_EDITION, ENTRY, EVENT, LINK, PEOPLE_EDITION, xpath
@@ -115,7 +115,7 @@ def test_a_story_from_another_day_shows_its_date() -> None:
         assert "20 November\n" not in render(EDITION, form)
 
 
-@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("form", FILE_FORMATS)
 def test_trends_comebacks_and_new_names_are_only_in_the_json(form: Format) -> None:
     without_people = replace(EDITION, trends=(), returns=(), newcomers=())
     assert (render(EDITION, form) != render(without_people, form)) == (form == "json")
@@ -226,7 +226,7 @@ def test_an_empty_day_shows_a_notice(form: Format) -> None:
     assert "names them in its headline." in render(replace(EMPTY_EDITION, people=("odalys-merrowick",)), form)
 
 
-@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("form", FILE_FORMATS)
 def test_equal_editions_give_equal_text(form: Format) -> None:
     assert render(EDITION, form) == render(replace(EDITION), form)
     assert render(EDITION, form).endswith("\n")

@@ -5,9 +5,10 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from aggregator.digest import FORMATS, Edition, Format, render
+from aggregator.digest import Edition, Format, render
 from aggregator.digest.editing import apply_edits
 from aggregator.digest.edits import DigestEdits
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index import Index
 from aggregator.index.settling import hold_stories
 from tests.support.digests import UTC_CLOCK, compose_digest
@@ -21,7 +22,7 @@ def list_titles(edition: Edition) -> list[str]:
     return [brief.title for brief in edition.since_midnight]
 
 
-@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("form", FILE_FORMATS)
 def test_every_format_links_to_major_news_of_the_night(index: Index, form: Format) -> None:
     arrest = make_report("port", ARREST, NIGHT)
     text = render(compose_digest(index, make_report("quay", CLAIM), arrest), form)

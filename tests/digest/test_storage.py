@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.digest import FORMATS, DigestStore, StoredDigest, gather, render
+from aggregator.digest import DigestStore, StoredDigest, gather, render
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Notice
@@ -38,7 +39,7 @@ def test_a_digest_of_an_earlier_version_is_still_read_and_rendered(tmp_path: Pat
     store.path(DAY).write_text(json.dumps(fields), encoding="utf-8")
     loaded = store.load(DAY)
     assert loaded is not None
-    for form in FORMATS:
+    for form in FILE_FORMATS:
         assert "quay" in render(loaded.edition, form)
 
 

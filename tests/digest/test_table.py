@@ -10,7 +10,7 @@ import pytest
 
 from aggregator.digest import CreditedQuote, Edition, render
 from aggregator.digest.edition import ItemUpdate
-from aggregator.digest.files import list_linked_urls
+from aggregator.digest.files import find_linked_urls, read_file
 from aggregator.digest.quotes import CreditedSummary
 from aggregator.digest.redaction import redact_edition
 from aggregator.digest.table import COLUMNS
@@ -62,7 +62,7 @@ def test_a_takedown_finds_every_story_that_a_file_quotes(tmp_path: Path) -> None
     )
     path = tmp_path / "digest.csv"
     path.write_text(render(replace(EDITION, events=(event,)), "csv"), encoding="utf-8")
-    assert list_linked_urls(path) == set(urls)
+    assert find_linked_urls(read_file(path)) == set(urls)
 
 
 def test_a_story_that_was_taken_down_names_nobody() -> None:

@@ -5,9 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest import DigestStore, Edition, render
 from aggregator.digest.composing import compose_day
-from aggregator.digest.events import MAX_BRIEFS, MAX_EVENTS, MAX_WATCHED_PER_PERSON
+from aggregator.digest.events import MAX_EVENTS, MAX_WATCHED_PER_PERSON
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Everything, Exact, Node, Not, Words, any_of
@@ -20,7 +21,7 @@ ZORA = Exact("about", "zora-quill")
 WITHOUT_MILO = Not(Exact("about", "milo-vance"))
 PLAIN = "Zora Quill buys an old mill by the river"
 MINOR = "A review of the mill of Zora Quill"
-FULL = MAX_EVENTS + MAX_BRIEFS
+FULL = DEFAULT_DIGEST_EVENTS
 DIVORCE = make_tagged_story("divorce", "Zora Quill files for divorce", 1, happenings=("split",))
 
 

@@ -226,13 +226,12 @@ def test_a_stored_pause_that_ends_impossibly_late_is_deleted(index: Index) -> No
     assert not index.list_entries(host_pauses.KIND)
 
 
-@pytest.mark.parametrize("reset", [HostThrottles.forget_blocks, lambda hosts: hosts.get("a:80").track_blocked(False)])
-def test_blocked_pages_count_only_if_they_come_in_a_row(reset) -> None:
+def test_blocked_pages_count_only_if_they_come_in_a_row() -> None:
     throttles = HostThrottles(2, 100.0, lambda: False)
     for _ in range(2):
         for _ in range(MAX_BLOCKED - 1):
             throttles.get("a:80").track_blocked(True)
-        reset(throttles)
+        throttles.get("a:80").track_blocked(False)
     assert not throttles.has_given_up
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import file_name, render
-from aggregator.digest.files import list_linked_urls
-from aggregator.digest.render import FORMATS
+from aggregator.digest.files import find_linked_urls, read_file
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index.takedowns import Takedown, normalise_url
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
@@ -85,7 +85,7 @@ def test_the_takedown_of_another_story_leaves_an_edited_file_alone(service):
     assert NOTE in path.read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("form", FILE_FORMATS)
 @pytest.mark.parametrize("path", ["news", "news?id=1&copy=2", "zoë's-(new)-ferry", "caf%C3%A9/a,b;c"])
 @pytest.mark.slow
 def test_the_links_of_every_format_are_recognised(service, form, path):
@@ -93,4 +93,4 @@ def test_the_links_of_every_format_are_recognised(service, form, path):
     url = f"https://www.quay.example/{path}"
     event = replace(edition.events[0], lead=replace(edition.events[0].lead, url=url))
     file = write(service, replace(edition, events=(event,), sections=()), form)
-    assert canonical(url) in map(normalise_url, list_linked_urls(file))
+    assert canonical(url) in map(normalise_url, find_linked_urls(read_file(file)))

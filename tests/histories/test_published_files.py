@@ -11,9 +11,10 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.config.translation import gettext, use_language
-from aggregator.digest import FORMATS, file_name, render
+from aggregator.digest import file_name, render
 from aggregator.digest.file_news import FileNews
 from aggregator.digest.file_sources import SOURCES_FOLDER
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import BadInput
@@ -153,7 +154,7 @@ def test_each_file_of_a_client_keeps_its_query(desk, remove, is_old):
     assert (sites_in(first), sites_in(second)) == (set(), {"dock"})
 
 
-@pytest.mark.parametrize("form", [form for form in FORMATS if form != "csv"])
+@pytest.mark.parametrize("form", [form for form in FILE_FORMATS if form != "csv"])
 def test_a_file_of_an_earlier_release_keeps_its_title(desk, form):
     path = desk.write(FRIDAY, form, for_client=True)
     desk.hide("quay")
@@ -257,7 +258,7 @@ def test_no_file_keeps_a_removed_story_or_gets_other_news(desk_on_backend, rng, 
             desk.forget(site)
             forgotten.add(site)
         elif action == "write":
-            day, form = rng.choice([FRIDAY, SATURDAY]), rng.choice(FORMATS)
+            day, form = rng.choice([FRIDAY, SATURDAY]), rng.choice(list(FILE_FORMATS))
             path = desk.write(day, form, for_client=rng.random() < 0.7, again=rng.random() < 0.2)
             written[path] = (sites_in(path), set(hidden), titles_in(path))
         elif action == "query":

@@ -18,7 +18,7 @@ from aggregator.schedule.work.digests import write_html
 from aggregator.watch import feed
 from aggregator.watch.digests import DigestService
 from aggregator.watch.queries import WatchQueryParser
-from aggregator.watch.store import get_secret
+from aggregator.watch.store import get_feed_secret
 from tests.support.durations import DAY, HOUR
 from tests.support.lawsuit_story import LAWSUIT, load_story
 from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN, make_full_story
@@ -123,7 +123,7 @@ def test_the_stored_digest_of_a_watch_loses_a_story_that_no_longer_matches(
 def test_the_feed_of_a_watch_loses_a_story_that_no_longer_matches(corrector: Corrector, subscriber: Subscriber) -> None:
     subscriber.watch(query=f"about:{ODALYS.id}", channels=("feed",))
     subscriber.check()
-    path = feed.feed_path(get_secret(corrector.index, "harbour"))
+    path = feed.feed_path(get_feed_secret(corrector.index, "harbour"))
     parser = WatchQueryParser.from_config(corrector.config, NOON, corrector.index)
     assert LAWSUIT.title in feed.get_feed(corrector.index, path, "", "", parser)
     corrector.correct("remove-person", LAWSUIT.id, ODALYS.id)

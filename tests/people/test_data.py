@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.people import Tagger
 from aggregator.people.gazetteer.check import find_problems
-from aggregator.people.gazetteer.loading import find_conflicts, load
+from aggregator.people.gazetteer.loading import load, load_for_check
 from aggregator.people.gazetteer.rows import iter_outlines
 from tests.support.gazetteer_entries import TODAY
 from tests.support.newsroom import PEOPLE
@@ -54,7 +54,7 @@ def test_nicknames_and_former_names_find_the_person(shipped_tagger: Tagger) -> N
 
 @pytest.mark.slow
 def test_the_shipped_files_have_no_contradictions() -> None:
-    assert find_conflicts(None) == ()
+    assert load_for_check(None)[0] == ()
 
 
 def test_a_users_people_are_checked_against_the_shipped_ones(tmp_path: Path) -> None:

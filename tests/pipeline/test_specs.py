@@ -6,10 +6,14 @@ from pathlib import Path
 import pytest
 
 from aggregator.errors import BadSetting
-from aggregator.pipeline.specs import Spec, load_specs
+from aggregator.pipeline.specs import Spec, describe_spiders, load_spiders
 from aggregator.spiders.discovery.site import Site
 
 SHIPPED = ("aggregator.spiders",)
+
+
+def load_specs(modules):
+    return describe_spiders(load_spiders(modules), modules)
 
 
 def test_a_spec_has_the_attributes_and_the_docstring_of_its_spider() -> None:

@@ -6,8 +6,8 @@ from aggregator.claims.stage import label_claim
 from aggregator.query.nodes import Everything
 from aggregator.ranking.past.filler import is_round_up
 from aggregator.ranking.past.headlines import find_main_headlines
-from aggregator.ranking.past.milestones import find_milestones
-from aggregator.ranking.past.outcomes import find_later_headlines
+from aggregator.ranking.past.milestones import read_milestones
+from aggregator.ranking.past.outcomes import AftermathReader
 from aggregator.ranking.past.reading import MAX_EVENT_STORIES, find_events, read_ends
 from tests.support.past_year import CHARGE, DIVORCE, DROPPED, HER, HIM, OTHERS, make_event, store, story_id
 
@@ -52,14 +52,15 @@ SUED = f"{HIM} sued for fraud by his former manager"
 def test_the_outcome_of_the_same_matter_is_found_in_another_event(index, first, later, is_shown):
     stories = [*make_event("2025-03-01", first), *make_event("2025-09-01", later)]
     store(index, list(map(label_claim, stories)))
-    found = find_later_headlines(index, index.get([story_id(first)]))
-    assert [story.title for story in found.values()] == [later] * is_shown
+    (aftermath,) = AftermathReader(index).judge(index.get([story_id(first)])).values()
+    found = aftermath.overtaking.title if aftermath.overtaking else None
+    assert found == (later if is_shown else None)
 
 
 def test_an_outcome_is_found_behind_many_stories_that_have_its_words(index):
     denials = make_event("2025-04-01", f"{HIM} denies the fraud charges in court", 70)
     store(index, [*make_event("2025-03-01", CHARGE), *denials, *make_event("2025-09-01", DROPPED)])
-    assert find_later_headlines(index, index.get([story_id(CHARGE)]))[story_id(CHARGE)].title == DROPPED
+    assert AftermathReader(index).judge(index.get([story_id(CHARGE)]))[story_id(CHARGE)].overtaking.title == DROPPED
 
 
 def test_a_denial_of_the_same_day_stands_beneath_the_news(index):
@@ -67,7 +68,7 @@ def test_a_denial_of_the_same_day_stands_beneath_the_news(index):
     store(index, [*make_event("2025-03-01", DIVORCE, 4), make_event("2025-03-01", denial, 6, event=DIVORCE)[-1]])
     (main,) = find_main_headlines(index, Everything(), [story_id(DIVORCE)]).values()
     assert main.title == DIVORCE
-    assert find_later_headlines(index, [main])[main.id].title == denial
+    assert AftermathReader(index).judge([main])[main.id].overtaking.title == denial
 
 
 def test_only_the_ends_of_a_large_event_are_read(index):
@@ -102,5 +103,5 @@ def test_a_round_up_has_the_news_of_several_people(title, expected):
 )
 def test_a_timeline_leaves_out_only_the_same_news_of_the_next_day(index, first, second, is_repeat):
     store(index, [*make_event("2025-05-05", first, 9), *make_event("2025-05-06", second, 3)])
-    titles = [story.title for story, _ in find_milestones(index, Everything(), ["tavian-brightwater"])]
+    titles = [story.title for story, _ in read_milestones(AftermathReader(index), Everything(), ["tavian-brightwater"])]
     assert titles == ([first] if is_repeat else [first, second])

@@ -9,10 +9,12 @@ from hypothesis import strategies as st
 from aggregator.drops import Drop, Gone, Listing, LoginWall, NotFound, SoftError, TakenDown
 from aggregator.model import Absence, Page
 from aggregator.pipeline.removals import detect_absence
-from aggregator.revisions.removal import CONFIRMATION_DELAY, REASONS, merge_absences, removal_time
+from aggregator.revisions.removal import CONFIRMATION_DELAY, DELIBERATE_REASONS, merge_absences, removal_time
 
 NOON = datetime(2026, 11, 20, 12, tzinfo=UTC)
 URL = "https://news.example/celebrity/bakery"
+
+REASONS = DELIBERATE_REASONS | {"http 404", "not found", "redirected"}
 
 
 def make_absence(reason: str, hours: float = 0.0) -> Absence:

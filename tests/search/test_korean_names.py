@@ -5,7 +5,7 @@ import pytest
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
 from aggregator.query.parser import parse
-from aggregator.search.lookup import match_name
+from aggregator.search.lookup import find_name
 from aggregator.search.untagged import count_untagged
 from aggregator.text.days import Clock
 from aggregator.watch import WatchQueryParser
@@ -42,20 +42,20 @@ def find_ids(index, query):
 @pytest.mark.parametrize("field", ["celebrity", "about"])
 @pytest.mark.parametrize("name", ["Pyo Ra On", "pyo ra-on"])
 def test_a_search_finds_the_person_and_the_phrase(index, parser, field, name):
-    query = match_name(name, GAZETTEER, index, is_about=field == "about")
+    query = find_name(name, GAZETTEER, index, is_about=field == "about").query
     assert find_ids(index, query) == {"listed", "respelled", "namesake"}
     assert parse(f'{field}:"{name}"', parser.lookup).node == query
 
 
 def test_the_listed_spelling_only_counts_a_namesake(index):
-    assert find_ids(index, match_name("Pyo Raon", GAZETTEER, index)) == {"listed", "respelled"}
+    assert find_ids(index, find_name("Pyo Raon", GAZETTEER, index).query) == {"listed", "respelled"}
     assert count_untagged(index, GAZETTEER, "pyo-raon").count == 1
 
 
 @pytest.mark.parametrize("is_about", [False, True])
 @pytest.mark.parametrize("name", ["Pyo Dal Bom", "Pyo Dal-bom", "Pyo Dalbom"])
 def test_a_filter_finds_an_unlisted_name_in_each_spelling(index, name, is_about):
-    assert find_ids(index, match_name(name, GAZETTEER, index, is_about=is_about)) == {"split", "joined"}
+    assert find_ids(index, find_name(name, GAZETTEER, index, is_about=is_about).query) == {"split", "joined"}
 
 
 @pytest.mark.parametrize("field", ["celebrity:", "about:", "name:"])

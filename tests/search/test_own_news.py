@@ -10,7 +10,7 @@ from aggregator.index.highlight import END, START
 from aggregator.model import UnlinkedName
 from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.search.appearances import show_appearances
-from aggregator.search.lookup import match_name
+from aggregator.search.lookup import find_name
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.paging import follow_pages
 from tests.support.searching import GAZETTEER, KIT, ZORA, Find, result_ids
@@ -97,7 +97,7 @@ def test_an_unlisted_persons_own_news_comes_first(find: Find, index: Index, name
     expected = [f"{UNLISTED[name]}-{kind}" for kind in ("headline", "subject", "mention")]
     assert result_ids(find(name)) == expected
     assert result_ids(find(f'celebrity:"{name}"')) == expected
-    assert result_ids(find("", Search(match_name(name, GAZETTEER, index)))) == expected
+    assert result_ids(find("", Search(find_name(name, GAZETTEER, index).query))) == expected
 
 
 def test_about_leaves_out_the_mentions_of_an_unlisted_person(find: Find) -> None:

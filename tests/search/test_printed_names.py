@@ -7,7 +7,7 @@ import pytest
 from aggregator.index import Search, open_index
 from aggregator.model import Correction, UnlinkedName
 from aggregator.query.nodes import Exact
-from aggregator.search.lookup import describe_unknown_names, match_name
+from aggregator.search.lookup import describe_unknown_names, find_name
 from aggregator.text.days import Clock
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.query_warnings import query_warnings
@@ -45,18 +45,18 @@ def parse_watch(index, text):
 
 @pytest.mark.parametrize("word", ["Thornbi", "thornbi's", "TEMPEST"])
 def test_a_word_that_headlines_print_as_a_name_is_not_refused(index, word):
-    query = match_name(word, GAZETTEER, index)
+    query = find_name(word, GAZETTEER, index).query
     assert find_ids(index, query) == {"single", "prize"}
     assert "searched for as text" in describe_unknown_names(query, lambda: GAZETTEER)[0]
 
 
 def test_a_word_of_the_dictionary_that_a_headline_has_in_lower_case_is_refused(index):
-    assert match_name("Lighthouse", GAZETTEER, index) is None
+    assert find_name("Lighthouse", GAZETTEER, index) is None
 
 
 @pytest.mark.parametrize("field", ["celebrity", "about"])
 def test_an_alias_without_a_tagged_headline_is_also_searched_for_as_text(index, find, field):
-    query = match_name("Quilly", GAZETTEER, index, is_about=field == "about")
+    query = find_name("Quilly", GAZETTEER, index, is_about=field == "about").query
     typed = find(f"{field}:Quilly")
     assert find_ids(index, query) == set(result_ids(typed))
     assert find_ids(index, query) - {"tagged"} == {"single", "prize"}
@@ -66,7 +66,7 @@ def test_an_alias_without_a_tagged_headline_is_also_searched_for_as_text(index, 
 
 @pytest.mark.parametrize(("name", "ids"), [("zora-quill", {"tagged"}), ("ZQ", {"tagged"}), ("storm", set())])
 def test_an_id_and_an_alias_with_a_tagged_headline_mean_the_person(index, name, ids):
-    assert find_ids(index, match_name(name, GAZETTEER, index)) == ids
+    assert find_ids(index, find_name(name, GAZETTEER, index).query) == ids
 
 
 @pytest.mark.parametrize(
@@ -82,21 +82,21 @@ def test_an_alias_is_not_widened_for_a_part_of_another_name(tmp_path, title, fie
     with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.load([make_story(f"s{n}", title.format(n), **fields) for n in range(3)])
         index.refresh()
-        assert match_name("Quilly", GAZETTEER, index) == Exact("celebrity", "zora-quill")
+        assert find_name("Quilly", GAZETTEER, index).query == Exact("celebrity", "zora-quill")
 
 
 def test_a_band_before_an_alias_is_no_first_name(tmp_path):
     with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.load([make_story(f"s{n}", f"STARLUME Quilly buys bakery {n}") for n in range(2)])
         index.refresh()
-        assert find_ids(index, match_name("Quilly", GAZETTEER, index)) == {"s0", "s1"}
+        assert find_ids(index, find_name("Quilly", GAZETTEER, index).query) == {"s0", "s1"}
 
 
 def test_a_person_with_a_story_of_their_own_keeps_their_alias(tmp_path):
     with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.load([*STORIES, make_story("own", "Zora Quill sails away", people=(ZORA,))])
         index.refresh()
-        assert match_name("Quilly", GAZETTEER, index) == Exact("celebrity", "zora-quill")
+        assert find_name("Quilly", GAZETTEER, index).query == Exact("celebrity", "zora-quill")
 
 
 def test_a_watch_keeps_its_meaning_and_warns_of_what_it_misses(index):
@@ -108,7 +108,7 @@ def test_a_watch_keeps_its_meaning_and_warns_of_what_it_misses(index):
 
 @pytest.mark.parametrize(("words", "ids"), [("", {"initials", "single", "prize"}), ("ferry", {"initials"})])
 def test_a_search_by_celebrity_counts_the_untagged_headlines_and_leads_to_them(index, find, words, ids):
-    result = find(words, Search(match_name("Zora Quill", GAZETTEER, index)), counts_untagged=True)
+    result = find(words, Search(find_name("Zora Quill", GAZETTEER, index).query), counts_untagged=True)
     (untagged,) = result.untagged
     assert untagged.count == len(ids)
     assert untagged.note in result.notes

@@ -9,7 +9,7 @@ from aggregator.index import Index, Search
 from aggregator.query.nodes import Between
 from aggregator.report import build_report, render_text
 from aggregator.report.building import UnknownName, find_unknown_name
-from aggregator.search.lookup import describe_unknown_names, match_name
+from aggregator.search.lookup import describe_unknown_names, find_name
 from aggregator.text.days import Clock
 from aggregator.watch import Watch, WatchQueryParser
 from aggregator.watch.reports import weekly_report
@@ -57,7 +57,7 @@ def test_other_pairs_of_words_are_not_unknown_names(find: Find, query: str) -> N
 
 
 def test_the_celebrity_filter_finds_the_phrase_and_says_so(index: Index) -> None:
-    query = match_name("Nora Quill", GAZETTEER, index)
+    query = find_name("Nora Quill", GAZETTEER, index).query
     assert query is not None
     assert [hit.story.id for hit in index.search(Search(query)).hits] == ["boxer"]
     assert describe_unknown_names(query, lambda: GAZETTEER)[0].startswith(NOTE)
@@ -91,7 +91,7 @@ def test_a_weekly_watch_reports_on_an_unknown_name(index: Index) -> None:
 
 @pytest.mark.parametrize("is_about", [False, True])
 def test_a_filter_searches_for_an_unknown_name_of_one_word_and_says_so(index: Index, is_about: bool) -> None:
-    query = match_name("vexx0", GAZETTEER, index, is_about=is_about)
+    query = find_name("vexx0", GAZETTEER, index, is_about=is_about).query
     assert query is not None
     assert [story.id for story in index.scan(query)] == ["word"]
     assert "'vexx0' is known" in describe_unknown_names(query, lambda: GAZETTEER)[0]
@@ -99,8 +99,8 @@ def test_a_filter_searches_for_an_unknown_name_of_one_word_and_says_so(index: In
 
 @pytest.mark.parametrize("word", ["Thornbi", "Zora", "tour", "Lighthouse", "with", "2031", "Unprintedd", "", "*"])
 def test_a_filter_refuses_any_other_single_word(index: Index, word: str) -> None:
-    assert match_name(word, GAZETTEER, index) is None
+    assert find_name(word, GAZETTEER, index) is None
 
 
 def test_a_filter_refuses_a_word_that_is_too_long_for_the_index(index: Index) -> None:
-    assert match_name("x" * 500, GAZETTEER, index) is None
+    assert find_name("x" * 500, GAZETTEER, index) is None

@@ -95,7 +95,7 @@ def test_a_site_that_blocks_its_pages_works_with_headlines_unless_it_sends_a_cha
         specs = [{"feeds": (feed,)} for feed in feeds]
         blocked, challenged = check_in_subprocess(specs, blocking.address, challenging.address)
     assert blocked.is_good is True
-    assert blocked.has_headlines_only is True
+    assert blocked.story.kind == "headline"
     assert Finding("story", "headlines only, because the page could not be read (http 403)") in blocked.findings
     assert not challenged.is_good
     assert "bot challenge" in get_problems(challenged)["story"]

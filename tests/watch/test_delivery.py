@@ -12,9 +12,10 @@ import pytest
 from aggregator.channels import Sender
 from aggregator.channels.mail import MailServer
 from aggregator.index import Index, open_index
-from aggregator.watch import get_secret, remove_watch, resume_watch, signing_keys, state, update_watch
+from aggregator.watch import remove_watch, resume_watch, signing_keys, state, update_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.state import CLAIM_TIMEOUT, ClaimedWatch, load_bulletins, suspended_channels
+from aggregator.watch.store import get_feed_secret
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.mail import Mailbox
 from tests.support.newsroom import NOON
@@ -212,7 +213,7 @@ def test_each_watch_signs_webhooks_with_its_own_secret(subscriber: Subscriber, h
     subscriber.watch("b", channels=(hook.url,))
     subscriber.index.put([make_outlet_story("quay")])
     subscriber.check(webhook_private_hosts=(hook.host,))
-    assert get_secret(subscriber.index, "a") != get_secret(subscriber.index, "b")
+    assert get_feed_secret(subscriber.index, "a") != get_feed_secret(subscriber.index, "b")
     assert len({headers["webhook-signature"] for headers, _ in hook.requests}) == 2
 
 
@@ -276,7 +277,7 @@ def test_a_removed_channel_is_not_retried(subscriber: Subscriber, hook: WebhookR
 def test_each_new_receiver_gets_its_own_key_and_existing_receivers_keep_theirs(subscriber: Subscriber) -> None:
     first_url, second_url, third_url = (f"https://hooks.example/{name}" for name in ("one", "two", "three"))
     subscriber.watch(channels=(first_url, second_url))
-    secret, key_for = get_secret(subscriber.index, "harbour"), signing_keys(subscriber.index, "harbour")
+    secret, key_for = get_feed_secret(subscriber.index, "harbour"), signing_keys(subscriber.index, "harbour")
     assert key_for(first_url) == secret
     assert len({key_for(first_url), key_for(second_url), key_for(third_url)}) == 3
     entry = subscriber.index.get_entry("watch", "harbour")

@@ -10,15 +10,13 @@ from aggregator.watch.state import (
     ClaimedWatch,
     ClaimLost,
     WatchState,
-    last_bulletin_times,
     load_bulletins,
     load_state,
     suspended_channels,
 )
 from tests.support.bulletins import BULLETIN
-from tests.support.durations import HOUR, MINUTE
+from tests.support.durations import MINUTE
 from tests.support.newsroom import NOON
-from tests.support.watches import make_outlet_story
 
 EXPIRY = NOON + CLAIM_TIMEOUT
 
@@ -67,14 +65,6 @@ def test_failures_are_recorded_per_channel():
 def test_a_rechecked_cluster_moves_to_the_end_of_the_fingerprints():
     state = WatchState(states={"a": "1", "b": "1"}).with_fingerprints({"a": "2"})
     assert list(state.states.items()) == [("b", "1"), ("a", "2")]
-
-
-def test_only_watches_with_a_bulletin_have_a_last_bulletin_time(subscriber):
-    subscriber.watch()
-    subscriber.watch("silent", query="title:nothing")
-    subscriber.index.put([make_outlet_story("quay")])
-    subscriber.check(NOON + HOUR)
-    assert last_bulletin_times(subscriber.index) == {"harbour": NOON + HOUR}
 
 
 def test_suspended_channels_can_be_listed_for_named_watches(subscriber):

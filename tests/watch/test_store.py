@@ -8,7 +8,6 @@ from aggregator.index import Index
 from aggregator.watch import (
     Watch,
     add_watch,
-    get_secret,
     get_watch,
     list_watches,
     pause_watch,
@@ -17,7 +16,7 @@ from aggregator.watch import (
     signing_keys,
     update_watch,
 )
-from aggregator.watch.store import ALERT_KIND, WATCH_KIND
+from aggregator.watch.store import ALERT_KIND, WATCH_KIND, get_feed_secret
 from tests.support.newsroom import NOON
 
 WATCH = Watch("harbour", "bakery", ("mail:ada@example.org", "feed"), NOON, "hourly", "22:00-07:00", "Europe/London")
@@ -33,7 +32,7 @@ def test_watches_are_stored_unchanged_and_listed_by_name(index: Index) -> None:
 def test_each_watch_has_its_own_secret_that_its_repr_does_not_show(index: Index) -> None:
     secret = add_watch(index, WATCH)
     assert secret.startswith("whsec_")
-    assert get_secret(index, "harbour") == secret
+    assert get_feed_secret(index, "harbour") == secret
     assert add_watch(index, replace(WATCH, name="other")) != secret
     assert secret not in repr(get_watch(index, "harbour"))
 
@@ -52,7 +51,7 @@ def test_an_update_keeps_the_name_and_the_secret(index: Index) -> None:
     updated_watch = update_watch(index, "harbour", lambda watch: replace(watch, name="x", pace="daily"))
     assert updated_watch == replace(WATCH, pace="daily")
     assert get_watch(index, "harbour") == updated_watch
-    assert get_secret(index, "harbour") == secret
+    assert get_feed_secret(index, "harbour") == secret
     with pytest.raises(BadInput, match="unknown pace"):
         update_watch(index, "harbour", lambda watch: replace(watch, pace="never"))  # type: ignore[arg-type]
     assert get_watch(index, "harbour") == updated_watch
@@ -88,7 +87,7 @@ def test_removing_a_watch_deletes_its_alerts(index: Index) -> None:
 
 
 def test_an_unknown_watch_raises_an_error(index: Index) -> None:
-    for function in (get_watch, get_secret, pause_watch, remove_watch):
+    for function in (get_watch, get_feed_secret, pause_watch, remove_watch):
         with pytest.raises(UnknownWatch, match="no watch 'nobody'"):
             function(index, "nobody")
 

@@ -5,9 +5,10 @@ from lxml import etree
 
 from aggregator.config import Config
 from aggregator.index import open_index
-from aggregator.watch import Watch, add_watch, get_secret, remove_watch
+from aggregator.watch import Watch, add_watch, remove_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.feed import feed_path
+from aggregator.watch.store import get_feed_secret
 from tests.support.newsroom import NOON
 from tests.support.watches import make_outlet_story
 from tests.support.web import add_stories, make_app, make_client
@@ -20,7 +21,7 @@ def test_the_feed_of_a_watch_is_served_only_at_its_secret_path(tmp_path: Path) -
     add_stories(index, [make_outlet_story("quay")])
     check_watches(index, Config.load(), NOON + timedelta(hours=1), ["harbour"])
     client = make_client(make_app(index, web_address="https://news.example"))
-    path = feed_path(get_secret(index, "harbour"))
+    path = feed_path(get_feed_secret(index, "harbour"))
     response = client.get(path)
     assert response.status_code == 200
     assert response.headers["content-type"] == "application/atom+xml; charset=utf-8"
@@ -29,10 +30,10 @@ def test_the_feed_of_a_watch_is_served_only_at_its_secret_path(tmp_path: Path) -
     assert tree.xpath("//a:entry/a:title/text()", namespaces=namespaces) == ["Quay tells"]
     assert tree.xpath("string(a:link/@href)", namespaces=namespaces) == f"https://news.example{path}"
     assert "news.example/clusters/" in response.text
-    other_paths = feed_path("whsec_"), feed_path(get_secret(index, "quiet-one"))
+    other_paths = feed_path("whsec_"), feed_path(get_feed_secret(index, "quiet-one"))
     for wrong_path in (*other_paths, "/feeds/watches/harbour.atom", f"{path}x", "/feeds/watches/ü.atom"):
         assert client.get(wrong_path).status_code == 404
-    assert get_secret(index, "harbour") not in path
+    assert get_feed_secret(index, "harbour") not in path
     remove_watch(index, "harbour")
     assert client.get(path).status_code == 404
     index.close()

@@ -60,12 +60,6 @@ def load_for_check(people_file: Path | None) -> tuple[tuple[str, ...], Gazetteer
     return (), _build_with_journal(sources.to_draft(people_file), people_file)
 
 
-def find_conflicts(people_file: Path | None, folder: Path | None = None) -> tuple[str, ...]:
-    """A message for each conflict that makes `load` fail. Raises BadGazetteer if a file cannot be read."""
-    # Always pass a folder: `load_shipped` would hide duplicate ids.
-    return _SourceData.read(people_file, folder or DATA).find_conflicts()
-
-
 def file_signature(people_file: Path | None = None) -> Hashable:
     """A value that changes when the people file or the journal does."""
     paths = () if people_file is None else (people_file, record.journal_path(people_file))

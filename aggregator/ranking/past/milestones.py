@@ -5,7 +5,6 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from aggregator.happenings.detect import with_english_topics
-from aggregator.index.base import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Node, all_of
 from aggregator.ranking.events import RankingCriteria
@@ -32,18 +31,11 @@ class Milestone(NamedTuple):
     later: Story | None = None
 
 
-def find_milestones(
-    index: Index, query: Node, people: Collection[str], hidden: Collection[str] = ()
-) -> list[Milestone]:
+def read_milestones(reader: AftermathReader, query: Node, people: Collection[str]) -> list[Milestone]:
     """Return the main events of the matching stories, oldest first. Their outcomes need not match the query.
 
-    people: ids. If there are any, the headline of a main event names one of them. hidden: sites to leave out.
+    people: ids. If there are any, the headline of a main event names one of them.
     """
-    return read_milestones(AftermathReader(index, hidden), query, people)
-
-
-def read_milestones(reader: AftermathReader, query: Node, people: Collection[str]) -> list[Milestone]:
-    """Like `find_milestones`, with a reader that the caller goes on to use."""
     quotable = all_of(query, match_quotable(reader.hidden))
     events = PeriodEvents(reader.index, quotable, RankingCriteria(people=people))
     main = _choose_main(next(events.read_batches()), people)

@@ -24,12 +24,6 @@ _HREF = re.compile(rb"""\bhref=["']?([^"'\s>]+)""", re.IGNORECASE)
 _PAGE_NUMBER = re.compile(r"(?<!/19\d\d)(?<!/20\d\d)(?:/page)?/(\d{1,2})/?$")  # after a year it would be a month
 
 
-def next_page_url(body: bytes, url: str) -> str | None:
-    """A rel="next" or WordPress page link, if it has the story's URL with the next number in WordPress's form."""
-    story, number = _split_page_number(url)
-    return next((link for link in _declared_links(body, url) if _split_page_number(link) == (story, number + 1)), None)
-
-
 def find_page_link(page: Page, first_url: str, number: int) -> str | None:
     """Return the page's rel="next" or WordPress page link that is *first_url* with this number added, in any form."""
     links = list(_declared_links(page.body, page.url))

@@ -7,6 +7,7 @@ import pytest
 
 from aggregator.archive.runs import INCOMING, QUARANTINE, ArchiveWriter
 from aggregator.errors import IndexBehind
+from aggregator.fetch.identity import DEFAULT_CONTACT
 from aggregator.model import Page
 from aggregator.pipeline import doctor
 from tests.support.cli import CliRunner
@@ -40,7 +41,7 @@ def test_a_new_project_gets_advice(run: CliRunner) -> None:
 
 
 def test_the_old_default_contact_gets_a_warning(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("AGGREGATOR_CONTACT", doctor.DEFAULT_CONTACT)
+    monkeypatch.setenv("AGGREGATOR_CONTACT", DEFAULT_CONTACT)
     assert parse_checks(run("doctor").stdout)["contact"].startswith("warn")
 
 

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.channels import parse_channel
-from aggregator.digest import FORMATS, composing
+from aggregator.digest import composing
+from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index import open_index
 from aggregator.watch.digest_recipients import add_recipients, set_first_day
 from tests.support.backends import fill_index
@@ -76,7 +77,7 @@ def test_a_digest_for_one_celebrity_sets_a_mention_apart_from_the_news(run: CliR
 
 
 def test_a_digest_gives_no_full_text(run: CliRunner, populated_dir: Path) -> None:
-    for output_format in FORMATS:
+    for output_format in FILE_FORMATS:
         assert "Her neighbours queued" not in run("digest", *DAY, "--format", output_format, "--out", "-").stdout
 
 

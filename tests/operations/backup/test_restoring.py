@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.archive.compaction import compact
-from aggregator.archive.runs import DONE, QUARANTINE, ArchiveWriter, list_files, read_pages, try_lock
+from aggregator.archive.locks import try_lock
+from aggregator.archive.runs import DONE, QUARANTINE, ArchiveWriter, list_files, read_pages
 from aggregator.config import Config, project
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index

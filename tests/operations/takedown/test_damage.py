@@ -10,6 +10,7 @@ import pytest
 
 from aggregator.archive import packed, runs
 from aggregator.archive.compaction import compact
+from aggregator.archive.record_format import GZIP_WBITS, read_gzip_members
 from aggregator.digest.storage import FOLDER
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index import open_index
@@ -48,7 +49,7 @@ def salvage_urls(folder):
     for path in runs.list_files(folder, runs.DONE):
         content = path.read_bytes()
         for start in re.finditer(rb"\x28\xb5\x2f\xfd|\x1f\x8b\x08", content):
-            reader = packed.zstd.ZstdDecompressor() if runs.is_packed(path) else zlib.decompressobj(runs.GZIP_WBITS)
+            reader = packed.zstd.ZstdDecompressor() if runs.is_packed(path) else zlib.decompressobj(GZIP_WBITS)
             with suppress(packed.zstd.ZstdError, zlib.error):
                 texts.append(reader.decompress(content[start.start() :]))
     return {page.url for page in PAGES if any(page.url.encode() in text for text in texts)}
@@ -60,7 +61,7 @@ def salvage_urls(folder):
 def test_a_damaged_day_is_replayed_packed_and_cleaned(config, index, monkeypatch, rng, pack, example):
     rng, folder = random.Random(rng.random() + example), config.archive_dir
     with write_past_run(folder, *PAGES).open("rb") as file:
-        page_bytes = max(len(data) for *_, data in runs.read_gzip_members(file))
+        page_bytes = max(len(data) for *_, data in read_gzip_members(file))
     monkeypatch.setattr(packed, "MAX_FRAME_BYTES", PAGES_PER_FRAME * page_bytes)
     compact(folder, LATER, pack=pack)
     (path,) = runs.list_files(folder, runs.DONE)

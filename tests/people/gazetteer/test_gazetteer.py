@@ -5,7 +5,7 @@ import pytest
 from aggregator.errors import BadGazetteer, UnknownPerson
 from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.entry import Alias, Couple, Group, Relationship
-from aggregator.people.gazetteer.loading import find_conflicts
+from aggregator.people.gazetteer.loading import load_for_check
 from tests.support.gazetteer_entries import make_entry
 
 
@@ -123,7 +123,7 @@ def test_a_users_id_redirects_to_the_shipped_id(tmp_path: Path) -> None:
     assert [person.id for person in gazetteer.find("daya quill")] == ["zendaya"]
     assert gazetteer.person("my-star").id == "zendaya"
     assert [person.id for person in gazetteer.find("quillaya")] == ["zendaya", "quill-anstruther-bean"]
-    assert find_conflicts(people_file) == ()
+    assert load_for_check(people_file)[0] == ()
 
 
 @pytest.mark.usefixtures("small_gazetteer")
@@ -136,7 +136,7 @@ def test_a_users_person_is_merged_with_the_shipped_one(tmp_path: Path) -> None:
     assert person.id == "zendaya"
     assert person.occupations == ("singer",)
     assert person.born == 1996
-    assert find_conflicts(people_file) == ()
+    assert load_for_check(people_file)[0] == ()
 
 
 @pytest.mark.usefixtures("small_gazetteer")

@@ -10,6 +10,7 @@ from scrapy.exceptions import DropItem
 
 from aggregator.archive import runs
 from aggregator.archive.compaction import compact
+from aggregator.archive.locks import try_lock
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
@@ -254,11 +255,11 @@ def test_the_error_names_a_stage_that_cannot_be_imported(config: Config) -> None
 
 def test_a_file_that_another_process_has_locked_is_skipped(config: Config) -> None:
     path = write_unfinished_file(config, make_archived_page("a", make_long_text(1)))
-    with runs.try_lock(path) as is_locked:
+    with try_lock(path) as is_locked:
         assert is_locked
         assert not replay_files(config, path)
     assert replay_files(config, path)["news"].new == 1
-    with runs.try_lock(path) as is_locked:
+    with try_lock(path) as is_locked:
         assert not is_locked  # it is in done/ by now
 
 

@@ -13,7 +13,9 @@ import pytest
 from aggregator.fetch.failures import TooLarge
 from aggregator.spiders.discovery import feeds, listings, pagination, polling, sitemaps, sources, wordpress
 from aggregator.spiders.discovery.links import UnreadableSource
+from aggregator.spiders.discovery.polling import MAX_ROBOTS_BYTES
 from aggregator.spiders.discovery.raw_entries import split_feed
+from tests.support.pages import make_page
 
 URL = "https://news.example/source"
 NAMESPACE = 'xmlns:content="http://purl.org/rss/1.0/modules/content/"'
@@ -169,8 +171,8 @@ def test_the_number_of_links_in_the_json_of_a_listing_is_limited():
 def test_only_the_first_candidates_for_the_next_page_of_a_story_are_read():
     other, following = b'<a rel="next" href="/other/">', b'<a rel="next" href="/story/2/">'
     url = "https://news.example/story/"
-    assert pagination.next_page_url(other + following, url) == f"{url}2/"
-    assert pagination.next_page_url(other * pagination.MAX_PAGE_LINKS + following, url) is None
+    assert pagination.find_page_link(make_page(other + following, url), url, 2) == f"{url}2/"
+    assert pagination.find_page_link(make_page(other * pagination.MAX_PAGE_LINKS + following, url), url, 2) is None
 
 
 def test_a_gzipped_sitemap_that_is_too_large_when_unpacked_is_refused():
@@ -179,7 +181,7 @@ def test_a_gzipped_sitemap_that_is_too_large_when_unpacked_is_refused():
 
 
 def test_a_sitemap_at_the_end_of_a_very_long_robots_txt_does_not_fill_a_gap(monkeypatch):
-    robots = f"Sitemap: {URL}/early.xml\n#{'-' * sources.MAX_ROBOTS_BYTES}\nSitemap: {URL}/late.xml\n"
+    robots = f"Sitemap: {URL}/early.xml\n#{'-' * MAX_ROBOTS_BYTES}\nSitemap: {URL}/late.xml\n"
     fetcher = Mock(fetch=AsyncMock(return_value=Mock(body=robots.encode())))
     poll = AsyncMock(return_value=Mock(stories=0))
     monkeypatch.setattr(polling, "SourceFetcher", Mock(return_value=fetcher))

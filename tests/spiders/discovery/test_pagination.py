@@ -2,9 +2,14 @@
 
 import pytest
 
-from aggregator.spiders.discovery.pagination import merge_pages, next_page_url
+from aggregator.spiders.discovery.pagination import find_page_link, merge_pages
+from tests.support.pages import make_page as make_fetched_page
 
 URL = "https://news.example.com/2026/11/nova-vale-leaves"
+
+
+def find_link(body, url, first_url, number=2):
+    return find_page_link(make_fetched_page(body, url), first_url, number)
 
 
 @pytest.mark.parametrize(
@@ -23,7 +28,8 @@ URL = "https://news.example.com/2026/11/nova-vale-leaves"
 )
 def test_the_next_page_of_a_story_has_its_path_and_the_next_number(url: str, href: str, expected: str | None) -> None:
     body = f'<head><link rel="prev" href="/x"><link rel="next" href="{href}"></head>'.encode()
-    assert next_page_url(body, url) == expected
+    first_url, number = (URL, 3) if url.startswith(f"{URL}/2") else (url, 2)
+    assert find_link(body, url, first_url, number) == expected
 
 
 def make_page(text: str) -> bytes:
@@ -46,9 +52,10 @@ def test_pages_without_an_article_element_are_not_merged() -> None:
 
 def test_the_next_month_of_a_calendar_is_not_a_next_page() -> None:
     page = b'<link rel="next" href="/calendar/2026/12">'
-    assert next_page_url(page, "https://quay.example/calendar/2026/11") is None
+    url = "https://quay.example/calendar/2026/11"
+    assert find_link(page, url, url, 12) is None
 
 
 def test_tags_and_attributes_are_case_insensitive() -> None:
     page = b'<LINK rel="Next" HREF="/2026/11/nova-vale-leaves/2">'
-    assert next_page_url(page, URL) == f"{URL}/2"
+    assert find_link(page, URL, URL) == f"{URL}/2"

@@ -7,8 +7,8 @@ import pytest
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
-from aggregator.watch import get_secret, get_watch, list_watches, pause_watch
-from aggregator.watch.store import MAX_WATCHES
+from aggregator.watch import get_watch, list_watches, pause_watch
+from aggregator.watch.store import MAX_WATCHES, get_feed_secret
 from aggregator.web.requests import api_keys
 from tests.support.watches import make_outlet_story
 from tests.support.web import NOW, add_stories, make_app, make_client
@@ -48,7 +48,7 @@ def test_a_new_watch_is_stored_with_all_its_fields(
     assert watch.quiet == "22:00-07:00"
     assert watch.since == NOW.now
     assert watch.timezone == "Europe/London"
-    assert created["secret"] == get_secret(index, "harbour")
+    assert created["secret"] == get_feed_secret(index, "harbour")
     assert "wrote by=desk watch harbour added" in caplog.messages
     assert created["secret"] not in caplog.text
     assert client.get(created["feed"]).status_code == 200
