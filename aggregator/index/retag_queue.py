@@ -3,6 +3,7 @@
 It is kept in the key-value store, so any process can continue the work of one that was killed.
 """
 
+import re
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -27,12 +28,20 @@ class RetagTask:
     """The stories that are tagged with one of the people (ids) or print one of the names. Without either, all stories.
 
     after: the cursor of the next batch; stories are taken newest first. not_before: when the task may start.
+    upgraded_from: the version that has left the stories as they are, or None if that is not known.
     """
 
     people: tuple[str, ...] = ()
     names: tuple[str, ...] = ()
     after: str | None = None
     not_before: datetime | None = None
+    upgraded_from: str | None = None
+
+    def needs_repair(self, first_right_version: str) -> bool:
+        """Return whether the stories may be as a version before this one has left them."""
+        if self.upgraded_from is None:
+            return True
+        return _parse_version(self.upgraded_from) < _parse_version(first_right_version)
 
     @property
     def is_for_all(self) -> bool:
@@ -78,8 +87,20 @@ def queue_version_change(store: Index) -> None:
     """Queue all stories, once for each change of the version."""
     record_version_if_new(store)
     if has_version_changed(store):
-        add_task(store, UPGRADE, RetagTask())
+        add_task(store, UPGRADE, RetagTask(upgraded_from=_find_finished_version(store)))
         update_entry(store, *VERSION_ENTRY, lambda _: {"version": __version__})
+
+
+def _find_finished_version(store: KeyValueStore) -> str | None:
+    """Return the recorded version, or None if there is none or an upgrade's task is unfinished."""
+    entry = store.get_entry(*VERSION_ENTRY)
+    if entry is None or store.get_entry(KIND, UPGRADE):
+        return None
+    return str(entry.value["version"])
+
+
+def _parse_version(version: str) -> list[int]:
+    return [int(number) for number in re.findall(r"\d+", version)]
 
 
 def may_have_tasks(store: KeyValueStore) -> bool:

@@ -31,6 +31,11 @@ from aggregator.watch.muting import WatchBusy, mute_checked_stories, mute_events
 log = logging.getLogger(__name__)
 WAIT_S = 1.0  # the pause between attempts while the full-text index is being rebuilt or a watch is being checked
 MORE_WAITING = "more are waiting"  # ends the summary of a run that reached its time limit
+# Each of these versions has stopped making a mistake, and has repaired the stored stories at its upgrade.
+RIGHT_DATES_SINCE = "0.9.0"
+RIGHT_SUMMARIES_SINCE = "0.9.0"
+RIGHT_PROMOTIONS_SINCE = "0.10.0"
+RIGHT_DUPLICATES_SINCE = "0.12.0"
 
 
 def retag_job(limit_s: float = inf) -> JobFunction:
@@ -96,13 +101,12 @@ class QueueRetagger:
             # The new rules of an upgrade are no news, so the watches are kept from reporting what those rules change.
             if is_first_batch:
                 mute_checked_stories(self._index, now)
-                self._remove_placeholder_dates()
             mute_events(self._index, self._config, changed, now)
-            self._restore_summaries(stories)
-            self._free_false_duplicates(stories, now)
+            self._repair(queued.task, stories, now)
 
         written = self._index.retag(changed) if changed else 0
-        if queued.entry.key == UPGRADE:  # the watches do report these stories, if they are recent enough
+        if queued.entry.key == UPGRADE and queued.task.needs_repair(RIGHT_PROMOTIONS_SINCE):
+            # The watches do report these stories, if they are recent enough.
             written += free_false_promotions(self._index, self._config, stories)
         self.stats += RetagStats(read=len(stories), changed=written)
         save_progress(self._index, queued, response.next)
@@ -121,6 +125,16 @@ class QueueRetagger:
         for story in stories:
             if topics := find_gained_topics(story):
                 mute_new_matches(self._index, self._config, story, topics)
+
+    def _repair(self, task: RetagTask, stories: Sequence[Story], now: datetime) -> None:
+        """Repair what the version before the upgrade may have stored wrongly in this batch."""
+        is_first_batch = task.after is None
+        if is_first_batch and task.needs_repair(RIGHT_DATES_SINCE):
+            self._remove_placeholder_dates()
+        if task.needs_repair(RIGHT_SUMMARIES_SINCE):
+            self._restore_summaries(stories)
+        if task.needs_repair(RIGHT_DUPLICATES_SINCE):
+            self._free_false_duplicates(stories, now)
 
     def _remove_placeholder_dates(self) -> None:
         """Write the stories again that an earlier release indexed under a date such as the year 1.

@@ -243,3 +243,33 @@ def test_a_new_korean_name_is_found_in_its_other_spellings(index: Index, empty_c
     empty_config.people_file.write_text('[[person]]\nname = "Pyo Raon"\noccupations = ["singer"]\n', encoding="utf-8")
     run_queue(index, empty_config)
     assert list_tagged_ids(index, "pyo-raon") == [story.id]
+
+
+@pytest.mark.parametrize(
+    ("version", "is_unfinished", "expected"),
+    [
+        ("0.19.0", False, set()),
+        ("0.12.0", False, set()),
+        ("0.10.0", False, {"duplicates"}),
+        ("0.9.0", False, {"duplicates", "promotions"}),
+        ("0.8.0", False, {"duplicates", "promotions", "summaries", "dates"}),
+        (None, False, {"duplicates", "promotions", "summaries", "dates"}),
+        ("0.19.0", True, {"duplicates", "promotions", "summaries", "dates"}),
+    ],
+)
+def test_an_upgrade_runs_the_repairs_that_the_old_version_needs(
+    index, config, monkeypatch, version, is_unfinished, expected
+):
+    repairs = set()
+    monkeypatch.setattr(QueueRetagger, "_remove_placeholder_dates", lambda *_: repairs.add("dates"))
+    monkeypatch.setattr(QueueRetagger, "_restore_summaries", lambda *_: repairs.add("summaries"))
+    monkeypatch.setattr(QueueRetagger, "_free_false_duplicates", lambda *_: repairs.add("duplicates"))
+    monkeypatch.setattr(retag_job, "free_false_promotions", lambda *_: repairs.add("promotions") or 0)
+    entry = index.get_entry(*retag_queue.VERSION_ENTRY)
+    index.delete_entry(*retag_queue.VERSION_ENTRY, entry.version)
+    if version:
+        index.put_entry(*retag_queue.VERSION_ENTRY, {"version": version}, None)
+    if is_unfinished:
+        retag_queue.add_task(index, retag_queue.UPGRADE, retag_queue.RetagTask(upgraded_from="0.8.0"))
+    assert run_queue(index, config).read >= 3
+    assert repairs == expected
