@@ -7,7 +7,9 @@ import re
 import shutil
 import sys
 from collections.abc import Sequence
+from contextlib import suppress
 from importlib.machinery import PathFinder
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +20,11 @@ PACKAGE_DIR = Path(__file__).parent.parent
 _WHEEL_PROJECT = PACKAGE_DIR / "_project"
 SHIPPED = _WHEEL_PROJECT if _WHEEL_PROJECT.is_dir() else PACKAGE_DIR.parent  # the default project
 SITES = ("aggregator.spiders",)  # the package of the built-in spiders
+RENEWAL_STEPS = (
+    "If the project was created before 0.7, save your own edits, run `aggregator init ../new --empty` and "
+    "`cp ../new/pipelines/*.py pipelines/`, and end READ_STAGES with pipelines.claims.Claims and "
+    "pipelines.dedupe.Dedupe, without pipelines.fingerprint.Fingerprint"
+)
 
 _TEMPLATE = Path(__file__).parent / "template"  # the files that a new project has and the default one lacks
 _TEMPLATE_SUFFIX = ".tmpl"  # keeps tools from taking such a file for one of the program's; a copy loses it
@@ -113,7 +120,21 @@ def load(path: str, setting: str) -> Any:
     try:
         return getattr(importlib.import_module(module), name)
     except (ImportError, AttributeError, ValueError, SyntaxError) as error:
-        raise BadSetting(f"{setting}: {path!r} cannot be imported ({error}); use the form module.Class") from error
+        advice = _advise_on_import(module, error)
+        raise BadSetting(f"{setting}: {path!r} cannot be imported ({error}); {advice}") from error
+
+
+def _advise_on_import(module: str, error: Exception) -> str:
+    """Return what the user should do about an error that importing a class from this module has raised."""
+    spec = None
+    with suppress(ImportError, AttributeError, ValueError, SyntaxError):  # it imports the module's package
+        spec = find_spec(module)
+    if spec is None or spec.origin is None:
+        return "use the form module.Class"
+    missing_module = error.name if isinstance(error, ImportError) else None
+    if missing_module and missing_module.partition(".")[0] == "aggregator":
+        return f"{spec.origin} imports a name that this version of the program lacks. {RENEWAL_STEPS}"
+    return f"check {spec.origin}"
 
 
 def write(

@@ -147,3 +147,10 @@ def test_jobs_that_are_off_only_because_they_are_left_out_are_named(
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_JOBS", jobs)
     assert expected in " ".join(parse_checks(run("doctor").stdout)["schedule"].split())
+
+
+def test_a_project_without_the_stage_for_labels_gets_a_warning(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("AGGREGATOR_READ_STAGES", '["pipelines.extract.Extract", "pipelines.dedupe.Dedupe"]')
+    line = parse_checks(run("doctor").stdout)["pipeline"]
+    assert line.startswith("warn")
+    assert "add pipelines.claims.Claims to READ_STAGES" in line
