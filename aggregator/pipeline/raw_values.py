@@ -1,4 +1,4 @@
-"""Keeps the projects of releases before 0.11 working, whose pipelines may clean up what their spiders have set.
+"""Lets a project's pipelines clean up what its spiders have set, as is usual in Scrapy.
 
 Such a pipeline expects a value just as the spider gave it, such as a list of one title. So for an item from `Item.of`,
 the pipelines get the spider's own objects. For a replay, each value that our checks changed or refused is archived raw.

@@ -15,10 +15,13 @@ from aggregator.config import project
 from aggregator.errors import BadSetting
 from aggregator.pipeline.blame import find_blamed_pipeline
 from aggregator.pipeline.item import Item
+from aggregator.pipeline.item_adapter import register_item_adapter
 from aggregator.pipeline.processor import ItemProcessor
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.settings import scrapy_settings
 from aggregator.pipeline.stage import Stage
+
+register_item_adapter()  # for the pipelines of a replay
 
 log = logging.getLogger(__name__)
 ITEM_TIMEOUT_S = 900  # a pipeline that waits for Twisted's reactor would wait for ever
