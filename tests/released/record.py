@@ -33,7 +33,6 @@ from tests.support.openapi_routes import list_routes
 from tests.support.releases import RELEASES_DIR, walk_commands
 from tests.support.web import API, make_app, make_client
 
-MODULES = sorted({name.partition(":")[0] for name in NAMES})
 ELASTIC_NAME = "released0"  # the tests replace it with a name of their own
 ELASTIC_SETTINGS = ("number_of_shards", "auto_expand_replicas", "merge", "analysis", "number_of_replicas")
 
@@ -65,7 +64,6 @@ def describe_interface(index: Index) -> dict[str, Any]:
     return {
         "commands": {path: _describe_command(command) for path, command in commands.items()},
         "export_fields": list(EXPORT_FIELDS),
-        "modules": MODULES,
         "pages": sorted({route.path for route in iter_route_contexts(app.routes) if not route.path.startswith(API)}),
         "routes": list_routes(make_client(app).get(f"{API}/openapi.json").json()),
         "settings": sorted(name for name in vars(settings) if name.isupper()),
@@ -131,10 +129,13 @@ def _write_xz(path: Path, text: str) -> None:
 def record(folder: Path, server: str, project: Path) -> None:
     create_project(project)
     folder.mkdir(exist_ok=True)
+    for name in ("interface.json", "python.json.xz"):  # only the last release's interface is promised
+        for path in RELEASES_DIR.glob(f"*/{name}"):
+            path.unlink()
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
         _write_xz(folder / "expected.jsonl.xz", "".join(f"{json.dumps(row)}\n" for row in list_stored(index)))
         (folder / "interface.json").write_text(json.dumps(describe_interface(index), indent=1, sort_keys=True) + "\n")
-    _write_xz(folder / "python.json.xz", json.dumps({"modules": MODULES, "names": dict(list_names())}, indent=0))
+    _write_xz(folder / "python.json.xz", json.dumps(dict(list_names()), indent=0))
     with temporary_server_index(server, ELASTIC_NAME) as address:
         run_command(project, "index", "copy", "embedded:var/index", address)
         _write_xz(folder / "elasticsearch.json.xz", json.dumps(dump_elasticsearch(server)))
