@@ -152,6 +152,11 @@ def find_caveats(
     return Caveats(tuple(story_marks(shown)), _without_repeats(quotes), is_taken_back)
 
 
+def quote_latest(story: Story) -> Caveat:
+    """Return a later headline as a caveat that claims nothing about the headline above it."""
+    return _quote_headline(story, "latest", LATEST_HEADING)
+
+
 def format_caveat(caveat: Caveat, when: str) -> str:
     """Return a caveat as a line of text. It is never shortened, which could change its meaning. when: its time."""
     if caveat.is_own and caveat.is_headline:
