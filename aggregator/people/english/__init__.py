@@ -9,15 +9,12 @@ from aggregator.people.english.patterns import APPOSITION as APPOSITION
 from aggregator.people.english.patterns import AUTHOR as AUTHOR
 from aggregator.people.english.patterns import BEFORE_LISTED_WORK as BEFORE_LISTED_WORK
 from aggregator.people.english.patterns import BEFORE_ONE_WORD_WORK as BEFORE_ONE_WORD_WORK
-from aggregator.people.english.patterns import BEFORE_PLACE as BEFORE_PLACE
 from aggregator.people.english.patterns import BEFORE_WORK as BEFORE_WORK
 from aggregator.people.english.patterns import BIOGRAPHY as BIOGRAPHY
 from aggregator.people.english.patterns import CAPTION as CAPTION
 from aggregator.people.english.patterns import PARTY as PARTY
 from aggregator.people.english.patterns import PHOTO_CREDIT as PHOTO_CREDIT
-from aggregator.people.english.patterns import STATE_AFTER_TOWN as STATE_AFTER_TOWN
 from aggregator.people.english.patterns import TEASER as TEASER
-from aggregator.people.english.patterns import TITLED_COUPLE as TITLED_COUPLE
 from aggregator.people.word_lists import WordLists
 
 _LISTS = WordLists("en")

@@ -76,24 +76,6 @@ AFFILIATION = re.compile(
 )
 """Words after a name that mark a namesake: " of the water board", ", 41, of Ely", " (no relation)"."""
 
-STATE_AFTER_TOWN = re.compile(
-    r", (?:Alabama|Alaska|Alberta|Arizona|Arkansas|British Columbia|California|Colorado|Connecticut|Delaware|Florida|"
-    r"Georgia|Hawaii|Idaho|Illinois|Indiana|Iowa|Kansas|Kentucky|Louisiana|Maine|Manitoba|Maryland|Massachusetts|"
-    r"Michigan|Minnesota|Mississippi|Missouri|Montana|Nebraska|Nevada|New (?:Brunswick|Hampshire|Jersey|Mexico|South "
-    r"Wales|York)|Newfoundland|North (?:Carolina|Dakota)|Nova Scotia|Ohio|Oklahoma|Ontario|Oregon|Pennsylvania|Quebec|"
-    r"Queensland|Rhode Island|Saskatchewan|South (?:Carolina|Dakota)|Tasmania|Tennessee|Texas|Utah|Vermont|Virginia|"
-    r"Washington|West Virginia|Wisconsin|Wyoming)\b(?! [A-Z])"
-)
-"""A state or province after the name of a town: ", Idaho"."""
-
-BEFORE_PLACE = re.compile(
-    r"(?:\b(?:in|near|outside|across|around|throughout|downtown|central|inside|north|south|east|west|fashionable|"
-    r"upscale|leafy|nearby)|\b(?:fly|flew|flying|flown|move[ds]?|moving|go|goes|going|went|gone|travel\w*|trips?|back|"
-    r"return\w*|drove|driving|head(?:ed|ing|s)?|flights?|relocat\w+|jet\w*|holidays?|visits?|tours?) (?:to|from)|"
-    r"\b(?:land(?:ed|ing|s)?|arriv\w+|airport|touch\w* down|spotted|airports?) (?:at|from|into))$"
-)
-"""The folded words before a place."""
-
 BEFORE_WORK = re.compile(
     r"(?:\b(?:star\w*|roles?|appear\w*|cast|turn|parts?|performances?|seen|acted|acting|featured|scenes?|lead) in|"
     r"\b(?:premieres?|screenings?|trailers?|sequels?|prequels?|remakes?|teasers?) (?:of|to|for)|"
