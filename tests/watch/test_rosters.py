@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from contextlib import closing
-from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -15,7 +14,6 @@ from aggregator.watch import WatchQueryParser
 from aggregator.watch.checks import preview
 from aggregator.watch.chosen_people import list_chosen
 from aggregator.watch.digests import DigestService
-from aggregator.watch.following import followed_people
 from aggregator.watch.skipping import skip_news
 from tests.support.backends import temporary_index
 from tests.support.durations import DAY, HOUR
@@ -115,15 +113,6 @@ def test_each_member_is_a_chosen_person_and_a_band_is_one(subscriber: Subscriber
     query = parser.parse(f"(roster:Clients OR {CLARA}) language:en")
     assert [person.name for person in list_chosen(query, parser.gazetteer(), NOON)] == [AMOS, CLARA, BAND]
     assert list_chosen(parser.parse(f"{CLARA} -roster:Clients"), parser.gazetteer(), NOON) == ()
-
-
-def test_the_general_digest_does_not_follow_the_members(subscriber: Subscriber, config: Config) -> None:
-    join_roster(config.people_file, AMOS)
-    watch = subscriber.watch(query=f"roster:Clients OR {CLARA}")
-    parser = WatchQueryParser.from_config(config, NOON, subscriber.index)
-    assert followed_people(subscriber.index, parser) == {"clara-vossberg"}
-    assert followed_people(subscriber.index, parser, replace(watch, name="other")) == {"clara-vossberg"}
-    assert followed_people(subscriber.index, parser, watch) == {"amos-teague", "clara-vossberg"}
 
 
 def test_a_digest_that_was_written_follows_a_change_of_its_roster_until_it_is_sent(

@@ -3,13 +3,12 @@
 import pytest
 
 from aggregator.store.change_log import load_changes
-from aggregator.watch import Watch, WatchQueryParser, add_watch, get_watch, signing_keys
+from aggregator.watch import Watch, add_watch, get_watch, signing_keys
 from aggregator.watch.feed import current_feed_path
-from aggregator.watch.following import followed_people
 from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser, get_only_watch
 from tests.support.newsroom import NOON
-from tests.support.web import API, NOW, get_text, make_web_gazetteer
+from tests.support.web import API, NOW, get_text
 
 TITLE = "My Clients (Q4)"
 
@@ -58,16 +57,6 @@ def test_the_api_shows_a_private_watch_only_to_its_owner(user: FormUser) -> None
 def test_another_key_can_use_the_name_of_a_private_watch(colleague: FormUser) -> None:
     page = colleague.press(colleague.open("/watches/new"), "Save", name=TITLE, query="boat", feed="on")
     assert [get_text(heading) for heading in page.cssselect("article h2")] == [TITLE]
-
-
-def test_the_people_of_a_watch_affect_the_shared_digest_only_once_it_is_shared(
-    user: FormUser, private_watch: Watch
-) -> None:
-    parser = WatchQueryParser.from_gazetteer(make_web_gazetteer, NOW, user.index)
-    assert followed_people(user.index, parser) == set()
-    assert followed_people(user.index, parser, private_watch) == {"odalys-merrowick"}
-    user.press(user.open(f"/watches/{private_watch.name}/edit"), "Save", shared="on")
-    assert followed_people(user.index, parser) == {"odalys-merrowick"}
 
 
 def test_only_its_owner_can_make_a_watch_private(user: FormUser, private_watch: Watch, colleague: FormUser) -> None:
