@@ -86,7 +86,7 @@ class DigestFolder:
             subfolders[:] = sorted(set(subfolders) - {FOLDER, EXPORTS_FOLDER, SOURCES_FOLDER})
             folder = Path(parent)
             self.files += filter(self._may_be_digest, (folder / name for name in sorted(names)))
-            for path in stored_paths(folder):  # a folder that was given to `--out` has its own
+            for path in stored_paths(folder):  # before 0.20, a folder that was given to `--out` got its own
                 self.stored.append(path)
                 self._stored_by_day[folder, path.stem].append(path)
 

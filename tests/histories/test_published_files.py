@@ -231,7 +231,8 @@ def test_an_edited_file_is_rewritten_only_if_it_has_the_story(desk):
 
 
 def test_a_takedown_reaches_a_subfolder_with_digests_of_its_own_and_a_linked_file(desk, tmp_path):
-    replace(desk.service, folder=desk.config.digest_dir / "site").get_digest(FRIDAY, None)
+    in_subfolder = desk.config.model_copy(update={"digest_dir": desk.config.digest_dir / "site"})
+    replace(desk.service, config=in_subfolder).get_digest(FRIDAY, None)
     target = tmp_path / "public.md"
     (desk.config.digest_dir / "linked.md").symlink_to(target)
     desk.write(FRIDAY, name="linked.md")

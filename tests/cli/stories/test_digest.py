@@ -37,6 +37,15 @@ def test_a_digest_written_twice_has_the_same_bytes(run: CliRunner, populated_dir
     assert [path.name for path in (populated_dir / "out").glob("digest-*")] == [Path(first).name]
 
 
+@pytest.mark.parametrize(("options", "records"), [((), "written"), (("--since", "2026-11-19"), "exported")])
+def test_a_folder_gets_only_the_file_that_was_asked_for(
+    run: CliRunner, populated_dir: Path, options: tuple[str, ...], records: str
+) -> None:
+    path = Path(run("digest", *DAY, *options, "--out", str(populated_dir / "site")).stdout.strip())
+    assert list((populated_dir / "site").iterdir()) == [path]
+    assert list((populated_dir / "digests" / records).glob("*/*.json"))
+
+
 def test_a_stored_digest_says_that_it_leaves_out_history_that_came_later(run: CliRunner, populated_dir: Path) -> None:
     assert "history" not in run("digest", *DAY).stderr
     with closing(open_index(os.environ["AGGREGATOR_INDEX"])) as index:
