@@ -2,13 +2,12 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
 from aggregator.digest import DigestStore, StoredDigest
 from aggregator.digest.memory import has_news, told_ids
-from aggregator.digest.selection import LATE_DAYS
 from aggregator.index import Index
-from aggregator.watch.digest_log import channels_sent_since, count_digests_since
+from aggregator.watch.digest_log import channels_sent_since
 
 
 @dataclass(frozen=True)
@@ -43,8 +42,8 @@ class DigestRecord:
         If another channel is past that day, the earlier record stays, because that channel can only get the added
         stories in its next digest.
 
-        regulars: the channels that get every digest of the series. If this one goes to any of them, a channel that
-        only got a proof doesn't count, because it has no next digest.
+        regulars: the channels that get every digest of the series. If this one goes to any of them, no other channel
+        counts. It has only got proofs, which must not make the regulars get a story twice.
         """
         day = digest.edition.day
         shared = self.store.load_shared(day)
@@ -52,7 +51,7 @@ class DigestRecord:
             return
         others = set() if shared is None else self._channels_past(day).difference(receivers)
         if others and not set(regulars).isdisjoint(receivers):
-            others -= self._one_off_channels(day).difference(regulars)
+            others.intersection_update(regulars)
         if not others:
             self.store.share(digest)
 
@@ -66,8 +65,3 @@ class DigestRecord:
         if self.store.people:  # such a digest is only written to files
             return set()
         return channels_sent_since(self.index, self.series, day, self.now)
-
-    def _one_off_channels(self, day: date) -> set[str]:
-        """Return the channels that were sent just one digest since the week before a day."""
-        counts = count_digests_since(self.index, self.series, day - timedelta(days=LATE_DAYS), self.now)
-        return {channel for channel, count in counts.items() if count == 1}

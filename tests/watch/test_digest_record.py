@@ -23,6 +23,7 @@ class Desk:
 
     subscriber: Subscriber
     today: int = 1
+    regulars: tuple[str, ...] = ("mail:ada@example.org",)
 
     def publish(self, **days: int) -> None:
         self.subscriber.index.put([make_outlet_story(site, NOON + day * DAY) for site, day in days.items()])
@@ -41,7 +42,9 @@ class Desk:
 
     def service(self, machine: str) -> DigestService:
         service = make_digest_service(self.subscriber, NEXT_MORNING + (self.today - 1) * DAY)
-        config = service.config.model_copy(update={"digest_dir": self.subscriber.folder / machine})
+        config = service.config.model_copy(
+            update={"digest_dir": self.subscriber.folder / machine, "digest_to": self.regulars}
+        )
         return replace(service, config=config)
 
 
@@ -75,6 +78,20 @@ def test_a_resent_digest_counts_only_if_every_reader_gets_it(
     desk.today += 1
     desk.send(1)
     assert desk.received() == expected
+
+
+@pytest.mark.parametrize("proofs", [(), (1,), (0, 1), (0, 1, 2)])
+def test_proofs_do_not_make_the_list_get_a_story_twice(desk: Desk, proofs: tuple[int, ...]) -> None:
+    desk.regulars = (f"file:{desk.subscriber.folder / 'desk'}",)
+    desk.publish(fri=0, sat=1, sun=2)
+    for day in range(3):
+        desk.today = day + 1
+        if day in proofs:
+            desk.send(day, ["proof"])
+        if day == 1:
+            desk.publish(late=1)
+        desk.send(day, again=day == 1)
+    assert desk.received() == [{"fri"}, {"sat", "late"}, {"sun"}]
 
 
 def test_a_digest_that_is_rebuilt_before_it_is_sent_is_not_repeated(desk: Desk) -> None:
