@@ -77,6 +77,7 @@ def test_the_public_file_has_the_changes_once_its_page_has_them(user: FormUser) 
 
 def test_downloading_stores_nothing_and_leaves_the_draft_open(user: FormUser, settings: dict[str, Any]) -> None:
     user.sign_in()
+    user.open("/editor")
     kinds = user.index.entry_kinds()
     for path in (YESTERDAY, "/editor/2026-11-19"):
         download(user, user.open(path), "html")
