@@ -93,9 +93,3 @@ BEFORE_ONE_WORD_WORK = re.compile(
     r"(?<!\bin the )(?<!\bin his )(?<!\bin her )\b(?:film|movie|musical|documentary|drama|series)$"
 )
 """The folded words before a work with a one-word title: "the film Marble"."""
-
-TITLED_COUPLE = re.compile(
-    r" (?P<he>duke|prince|king|earl|count|marquess|baron|viscount) and (?P<she>duchess|princess|queen|countess|"
-    r"marchioness|baroness|viscountess) of (?P<place>[a-z]+)\b"
-)
-"""Two holders of one title, with the space before them: "the Duke and Duchess of Marrow"."""
