@@ -1,17 +1,16 @@
 """The list of takedowns, kept in the key-value store of the index."""
 
 import time
-from collections.abc import Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from hashlib import sha256
 from typing import Self
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
+from aggregator.index.post_checksums import edition_checksums, post_checksums
 from aggregator.model import Page, Story, from_dict, to_dict
-from aggregator.store.entries import StoreEntry, update_entry
-from aggregator.text.url_paths import page_slug
+from aggregator.store.entries import KeyValueStore, StoreEntry, read_entries, update_entry
 from aggregator.text.urls import BadUrl, canonical, story_id
 
 KIND = "forgotten"  # of the entries in the key-value store
@@ -54,10 +53,11 @@ class Takedown:
     """The takedown of one story or site.
 
     what: the canonical URL of the story, or the name of the site. also: other URLs of the story.
-    shared: its URLs that other stories have had too. checksums: recognise it at a new URL; see `post_checksums`.
+    shared: its URLs that other stories have had too. checksums: recognise it at a new URL; see `post_checksums.py`.
     at, by, reason: when it was taken down, by whom, and why.
     lifted, lifted_by, lifted_why: the same for undoing it. `lifted` is None while the takedown is in force.
     is_unfinished: no try has removed everything yet. Earlier releases didn't record this.
+    has_found_nothing: no try has found anything under the URL, so the story may still be stored under another one.
     """
 
     what: str
@@ -72,6 +72,7 @@ class Takedown:
     shared: SharedUrls | None = field(default=None, kw_only=True)
     checksums: tuple[str, ...] = field(default=(), kw_only=True)
     is_unfinished: bool = field(default=False, kw_only=True)
+    has_found_nothing: bool = field(default=False, kw_only=True)
 
     @property
     def key(self) -> str:
@@ -151,23 +152,14 @@ class TakedownCache:
         matches = post_checksums(story) & self._times_by_checksum.keys()
         return any(self._times_by_checksum[checksum] <= story.fetched for checksum in matches)
 
+    def has_edition(self, story: Story, feed_id: str = "") -> bool:
+        """Whether a story is a post that was taken down, under another headline or in another edition."""
+        if not self._times_by_checksum:
+            return False
+        return any(checksum in self._times_by_checksum for checksum in edition_checksums(story, feed_id))
+
     def _has_fetch(self, url: str, fetched: datetime) -> bool:
         return any(shared.covers(url, fetched) for shared in self._shared)
-
-
-def post_checksums(story: Story) -> set[str]:
-    """Return checksums of which two stories share one only if they are the same post. They reveal none of its text.
-
-    Site, headline and text are not enough, because an outlet may print one notice many times. So each checksum also
-    covers the slug and the day, or the time of publication.
-    """
-    if not story.body:
-        return set()
-    day = story.published.date() if story.published else None
-    clues = [f"{page_slug(story.canonical_url)} {day}"]
-    if story.published and story.published_precision == "minute":
-        clues.append(str(story.published.timestamp()))
-    return {sha256(f"{story.site} {story.text_hash} {clue}".encode()).hexdigest()[:32] for clue in clues}
 
 
 def load_takedowns(index: Index) -> tuple[Takedown, ...]:
@@ -176,9 +168,34 @@ def load_takedowns(index: Index) -> tuple[Takedown, ...]:
     return tuple(sorted(takedowns, key=lambda takedown: (takedown.at, takedown.what)))
 
 
+def load_taken_down_sites(store: KeyValueStore, among: Collection[str] | None = None) -> set[str]:
+    """Return the sites whose takedown is in force. among: read only these sites. Raises IndexUnavailable."""
+    keys = None if among is None else map(site_key, among)
+    takedowns = map(Takedown.from_entry, read_entries(store, KIND, keys))
+    return {takedown.what for takedown in takedowns if takedown.is_site and not takedown.lifted}
+
+
 def save_takedown(index: Index, takedown: Takedown) -> None:
     """Replaces an earlier takedown of the same story or site. Raises IndexUnavailable."""
     update_entry(index, KIND, takedown.key, lambda _: to_dict(takedown))
+
+
+def extend_takedowns(index: Index, checksums: Iterable[str]) -> None:
+    """Add the checksums of one post to the takedowns that have one of them. Raises IndexUnavailable."""
+    added = tuple(checksums)
+
+    def extend(entry: StoreEntry | None) -> dict[str, object] | None:
+        return {**entry.value, "checksums": limit_checksums((*entry.value["checksums"], *added))} if entry else None
+
+    for takedown in load_takedowns(index):
+        missing = set(added).difference(takedown.checksums)
+        if not takedown.lifted and 0 < len(missing) < len(set(added)):
+            update_entry(index, KIND, takedown.key, extend)
+
+
+def limit_checksums(checksums: Iterable[str]) -> tuple[str, ...]:
+    """Return as many of the first distinct checksums as fit into an entry."""
+    return tuple(dict.fromkeys(checksums))[:MAX_CHECKSUMS]
 
 
 def lift_takedown(index: Index, url_or_site: str, now: datetime, by: str, reason: str) -> Takedown:

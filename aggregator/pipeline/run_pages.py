@@ -114,7 +114,7 @@ class RunPages:
             story = replace(story, first_seen=item.page.discovered)
         self.gate.check_story(story)
         if not item.record.story:  # a takedown leaves the duplicates that are already stored
-            self.gate.check_new_story(story)
+            self.gate.check_new_story(story, item.feed_id)
         for url in (story.url, page_url(record_origin(story, item.page))):
             if not self._run.signals.allows(url, SEARCH):  # not even as a headline from another host's feed
                 raise SearchRefused(f"{url}: the site's robots.txt has search=no")

@@ -8,7 +8,8 @@ from datetime import UTC, datetime
 import pytest
 
 from aggregator.archive import runs
-from aggregator.index.takedowns import Takedown, lift_takedown, post_checksums
+from aggregator.index.post_checksums import post_checksums
+from aggregator.index.takedowns import Takedown, lift_takedown
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.target import unblock_pages
 from aggregator.pipeline.imports import import_files

@@ -81,10 +81,14 @@ def test_the_due_option_crawls_only_sites_that_are_due(project: Project, site: M
     assert "nothing is due; the next is bay, at " in second_result.err
 
 
-def test_a_forgotten_site_is_not_due_again_immediately(project: Project, site: MockSite) -> None:
+def test_a_forgotten_site_is_skipped_until_that_is_undone(project: Project, site: MockSite) -> None:
     project.add_site("isle", feeds=(site.add_feed("/feed", "/story/1"),))
     assert project.run("forget", "isle", "--reason", "its contract ended", "--yes").status == 0
-    assert project.crawl("--due").stats["isle"]["discovered"] == 0
-    assert site.requests == []
-    assert get_job_record(project, "crawl isle").ended is not None
     assert project.crawl("--due").stats == {}
+    named = project.run("crawl", "isle")
+    assert named.status == 0
+    assert "isle was taken down" in named.err
+    assert "aggregator forget isle --undo" in project.run("sites", "enable", "isle").err
+    assert site.requests == []
+    project.run("forget", "isle", "--undo")
+    assert project.crawl().stats["isle"]["discovered"] == 1

@@ -105,15 +105,18 @@ def _get(url: str) -> Any:
         return json.load(response)
 
 
-def run_command(project: Path, *arguments: str) -> None:
-    subprocess.run([sys.executable, "-m", "aggregator", *arguments], cwd=project, check=True, stdout=subprocess.DEVNULL)
+def run_command(project: Path, *arguments: str, statuses: tuple[int, ...] = (0,)) -> None:
+    command = [sys.executable, "-m", "aggregator", *arguments]
+    result = subprocess.run(command, cwd=project, check=False, stdout=subprocess.DEVNULL)
+    if result.returncode not in statuses:
+        raise subprocess.CalledProcessError(result.returncode, command)
 
 
 def create_project(project: Path) -> None:
     run_command(project.parent, "demo", project.name, "--port", "8901")
     run_command(project, "people", "add", "Perpetua Lindqvist", "--alias", "The Lindqvist", "--occupation", "singer")
     run_command(project, "watch", "add", "quill", 'about:"Odessa Quill"', "--to", "feed")
-    run_command(project, "forget", "https://news.example/taken-down", "--reason", "request", "--yes")
+    run_command(project, "forget", "https://news.example/taken-down", "--reason", "request", "--yes", statuses=(0, 3))
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
         moved, *others = index.scan(Everything())
         index.regroup(

@@ -9,6 +9,7 @@ from typing import Annotated
 import typer
 from rich.console import Console
 
+from aggregator.cli import exit_status
 from aggregator.cli.arguments.options import Yes
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
@@ -51,7 +52,8 @@ def forget_stories(
     """Permanently delete a story or a whole site, and block it.
 
     The stories and their revisions are deleted from the index, the page log, the archive and the stored digests. Later
-    crawls and replays skip them. The command asks for confirmation; without a terminal, pass --yes.
+    crawls and replays skip them. The command asks for confirmation; without a terminal, pass --yes. If it has
+    never found anything under a URL, it still blocks the URL, but exits with status 3.
 
     Examples:
 
@@ -99,6 +101,10 @@ def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: b
     print_message(f"{action}: {', '.join(parts)}")
     if result.spared:
         _print_spared(result.spared)
+    elif result.has_found_nothing:
+        print_message(f"no story was found under {takedown.what}, so none was deleted; the URL is blocked all the same")
+        print_message("if the story has moved, find its stored URL with `aggregator search WORDS`, and forget that one")
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
     elif not result.stories and not any(counts.values()):
         print_message(f"nothing is stored for {takedown.what}; use `aggregator search WORDS` to find a story's URL")
     if result.copies == 1:
@@ -160,6 +166,8 @@ def _print_takedowns(index: Index, clock: Clock) -> None:
             cells.append(f"(lifted {format_day(takedown.lifted, clock)} by {takedown.lifted_by})")
         elif takedown.key in abandoned_keys:
             cells.append(f"(unfinished; run `{format_finishing_command(takedown)}`)")
+        elif takedown.has_found_nothing:
+            cells.append("(only blocked; nothing was found under this URL)")
         print_lines(["  ".join(map(sanitize, cells)).rstrip()])
     if not takedowns:
         print_message("there are no takedowns")

@@ -11,7 +11,8 @@ from aggregator.archive.runs import ArchivedPage
 from aggregator.drops import MovedAfterTakedown, TakedownRequested
 from aggregator.errors import ArchiveFull, IndexUnavailable
 from aggregator.index.base import Index
-from aggregator.index.takedowns import TakedownCache, page_urls
+from aggregator.index.post_checksums import edition_checksums
+from aggregator.index.takedowns import TakedownCache, extend_takedowns, page_urls
 from aggregator.model import Page, Story
 from aggregator.operations.takedown.target import TakedownTarget, find_target, remove_from_index
 from aggregator.store.change_log import announce_correction
@@ -29,6 +30,7 @@ class TakedownGate:
         self._index = index
         self._rejected: set[tuple[str, datetime | None]] = set()  # the canonical URL and the time of a fetch
         self._new_targets: list[TakedownTarget] = []
+        self._editions: list[list[str]] = []  # the checksums of each page that was dropped as an edition
 
     async def check_page(self, page: Page) -> None:
         """Drop a page whose site or URL was taken down. Raises TakedownRequested, IndexUnavailable."""
@@ -43,9 +45,12 @@ class TakedownGate:
             self.mark_rejected(story.canonical_url, story.fetched)
             raise _drop(story.url)
 
-    def check_new_story(self, story: Story) -> None:
+    def check_new_story(self, story: Story, feed_id: str = "") -> None:
         """Drop the first story of a URL if it was taken down at another one. Raises MovedAfterTakedown."""
-        if self.takedowns.has_moved(story):
+        is_edition = self.takedowns.has_edition(story, feed_id)
+        if is_edition:
+            self._editions.append(edition_checksums(story, feed_id))
+        if is_edition or self.takedowns.has_moved(story):
             raise MovedAfterTakedown(f"{story.url} was taken down at another URL; see `aggregator forget --list`")
 
     def mark_rejected(self, url: str, fetched: datetime | None = None) -> None:
@@ -80,6 +85,8 @@ class TakedownGate:
             log.warning("a takedown made during this crawl may be incomplete; run `aggregator forget` again: %s", error)
 
     def _clean_index(self) -> None:
+        for checksums in self._editions:  # when such a page is checked again, no feed may give its id any more
+            extend_takedowns(self._index, checksums)
         for takedown in self.takedowns.new_takedowns:
             sites = self._list_sites() if takedown.is_site else ()
             target = find_target(self._index, takedown, project_sites=sites)

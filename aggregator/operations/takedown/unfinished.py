@@ -52,9 +52,9 @@ def mark_running(index: Index, takedown: Takedown) -> Iterator[None]:
         yield
 
 
-def mark_finished(index: Index, takedown: Takedown) -> None:
-    """Record that nothing is left. If the takedown was lifted in the meantime, it stays lifted."""
-    change = {"is_unfinished": False}
+def record_outcome(index: Index, takedown: Takedown, *, is_unfinished: bool, has_found_nothing: bool) -> None:
+    """Record how a try has ended. If the takedown was lifted in the meantime, it stays lifted."""
+    change = {"is_unfinished": is_unfinished, "has_found_nothing": has_found_nothing}
     update_entry(index, takedowns.KIND, takedown.key, lambda entry: {**entry.value, **change} if entry else None)
 
 

@@ -48,6 +48,12 @@ def entry_checksum(raw_entry: str) -> str:
     return sha256(content.encode("utf-8", "replace")).hexdigest()[:16]
 
 
+def id_checksum(entry_id: object) -> str:
+    """Return the `Headline.feed_id` for the id of an entry, which may be of any length or missing."""
+    text = str(entry_id or "").strip()
+    return sha256(text.encode("utf-8", "replace")).hexdigest()[:16] if text else ""
+
+
 def with_originals(cleaned: Headline, uncleaned: Headline, raw_entry: str) -> Headline:
     """Return the cleaned headline with the checksum of its entry, and with the texts that it lacks."""
     summaries = [text for text in (uncleaned.summary, *_find_captions(raw_entry)) if text and text != cleaned.summary]

@@ -11,7 +11,7 @@ from aggregator.model import Headline
 from aggregator.reading import jsonld
 from aggregator.spiders.discovery.limits import OnLimit, ignore_limit
 from aggregator.spiders.discovery.links import Link, UnreadableSource, absolute_url
-from aggregator.spiders.discovery.raw_entries import entry_checksum
+from aggregator.spiders.discovery.raw_entries import entry_checksum, id_checksum
 from aggregator.spiders.discovery.timestamps import parse_timestamp
 
 API_RELATION = "https://api.w.org/"
@@ -43,7 +43,9 @@ def parse_posts(text: str, url: str, on_limit: OnLimit = ignore_limit) -> Iterat
             published = parse_timestamp(str(post.get("date_gmt") or post.get("date") or ""))
             image = str(post.get("jetpack_featured_media_url") or "")
             checksum = entry_checksum(json.dumps(post))
-            headline = Headline(title, _rendered(post, "excerpt"), published, image=image, checksum=checksum)
+            feed_id = id_checksum(_rendered(post, "guid"))  # the same as in the site's RSS feed
+            summary = _rendered(post, "excerpt")
+            headline = Headline(title, summary, published, image=image, checksum=checksum, feed_id=feed_id)
             yield Link(story_url, published, title, headline, _rendered(post, "content"))
 
 

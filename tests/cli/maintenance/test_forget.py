@@ -105,3 +105,17 @@ def test_the_takedown_of_a_site_without_a_spider_can_be_repeated_and_lifted(
 ) -> None:
     for option in ("--yes", "--yes", "--undo"):
         assert run("forget", "harbourpost", option).returncode == 0
+
+
+def test_a_takedown_that_finds_nothing_needs_attention_but_blocks_the_url(run, populated_dir):
+    for _ in range(2):
+        result = run("forget", "https://www.quaystreet.example/moved/bakery", "--yes")
+        assert result.returncode == 3
+        assert "no story was found" in result.stderr
+    assert "only blocked" in run("forget", "--list").stdout
+
+
+def test_a_repeated_takedown_succeeds_in_any_spelling_of_its_url(run, populated_dir):
+    for url in (URL, URL, URL.replace("www.", "")):
+        assert run("forget", url, "--yes").returncode == 0
+    assert "only blocked" not in run("forget", "--list").stdout
