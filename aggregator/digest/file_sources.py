@@ -28,6 +28,7 @@ class FileSource:
     query: that of the edition's watch, or empty if it has none or the query is unknown.
     checksum: that of the text which was last written, or empty.
     language: that of our own words in the file, or empty if it is unknown.
+    is_edited_copy: the file only keeps somebody's edits of that text, and is never rendered again.
     """
 
     edition: Edition
@@ -35,6 +36,7 @@ class FileSource:
     query: str = ""
     checksum: str = ""
     language: str = ENGLISH
+    is_edited_copy: bool = False
 
 
 def text_checksum(text: str) -> str:

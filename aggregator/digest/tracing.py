@@ -48,11 +48,11 @@ class TracedFile:
     record: Path
     is_own_record: bool = False
 
-    def rewrite(self, text: str) -> None:
-        """Replace the text of the file. Raises BadInput."""
+    def rewrite(self, text: str, digest_dir: Path) -> None:
+        """Replace the text of the file, and record it so that later edits can be recognised. Raises BadInput."""
         overwrite_file(self.path, text)
-        if self.is_own_record:
-            save_source(self.record, replace(self.source, checksum=text_checksum(text)))
+        if record := source_path(digest_dir, self.path):
+            save_source(record, replace(self.source, checksum=text_checksum(text)))
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -113,6 +113,8 @@ class DigestFolder:
         """
         candidates = []
         for candidate in self.list_candidates(file):
+            if candidate.source.is_edited_copy:
+                return candidate
             if candidate.is_own_record and candidate.source.checksum == text_checksum(text):
                 return candidate
             source = replace(candidate.source, language=read_language(text, candidate.source))

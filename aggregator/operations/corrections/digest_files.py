@@ -7,6 +7,7 @@ from pathlib import Path
 
 from aggregator.config import Config
 from aggregator.digest.corrections import correct_edition
+from aggregator.digest.edited_copies import save_edited_copy
 from aggregator.digest.file_sources import FileSource, text_checksum
 from aggregator.digest.files import find_linked_urls, read_file, render_file
 from aggregator.digest.selection import EVERYTHING
@@ -22,7 +23,10 @@ log = logging.getLogger(__name__)
 
 
 def render_digests_again(config: Config, index: Index, now: datetime, story_ids: Collection[str]) -> None:
-    """Rewrite the files whose digests have one of these stories. A file that fails is logged and skipped."""
+    """Rewrite the files whose digests have one of these stories. A file that fails is logged and skipped.
+
+    An edited file is first kept under another name, which is logged as a warning.
+    """
     if not story_ids:
         return
     hidden_urls = {normalise_url(story.url) for story in index.get([*story_ids]) if story and story.is_hidden}
@@ -35,8 +39,10 @@ def render_digests_again(config: Config, index: Index, now: datetime, story_ids:
             if not shows_hidden and not records:
                 continue
             traced = folder.trace(path, text, story_ids)
+            if traced and traced.source.is_edited_copy:
+                continue
             if traced and (shows_hidden or traced.record in records):
-                _render_again(config, index, now, traced, shows_hidden)
+                _render_again(config, index, now, traced, text, shows_hidden)
             elif shows_hidden:
                 log.warning("%s has a hidden story, but its digest is not known; remove the story yourself", path)
         except (AggregatorError, OSError, TypeError, ValueError) as error:
@@ -64,10 +70,26 @@ def _links_to(text: str, urls: set[str]) -> bool:
     return bool(urls) and any(normalise_url(url) in urls for url in find_linked_urls(text))
 
 
-def _render_again(config: Config, index: Index, now: datetime, traced: TracedFile, shows_hidden: bool) -> None:
-    text = render_corrected(config, index, now, traced.source)
-    if shows_hidden or text_checksum(text) != traced.source.checksum:  # otherwise it would only undo a user's edits
-        traced.rewrite(text)
+def _render_again(
+    config: Config, index: Index, now: datetime, traced: TracedFile, old_text: str, shows_hidden: bool
+) -> None:
+    source = traced.source
+    text = render_corrected(config, index, now, source)
+    if text == old_text:
+        return
+    if not shows_hidden and text_checksum(text) == source.checksum:  # this would only undo a user's edits
+        return
+    if _may_be_edited(config, source, old_text):
+        copy = save_edited_copy(config.digest_dir, traced.path, source)
+        log.warning("%s was edited; that version is kept as %s, without the correction", traced.path, copy.name)
+    traced.rewrite(text, config.digest_dir)
+
+
+def _may_be_edited(config: Config, source: FileSource, text: str) -> bool:
+    """Return False only if a file is known to be as we wrote it. The files of early releases have no checksum."""
+    if source.checksum:
+        return text_checksum(text) != source.checksum
+    return text != render_file(source.edition, source.form, config, fall_back=True, language=source.language)
 
 
 def _parse_query(config: Config, index: Index, now: datetime, source: FileSource) -> Node:
