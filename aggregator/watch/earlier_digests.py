@@ -63,6 +63,18 @@ def inherit_records(
     return replace(store, inherited=inherited)
 
 
+def find_empty_days(index: Index, store: DigestStore, watch: Watch, days: Sequence[date]) -> set[date]:
+    """Return those of the days on which a watch sent nothing because the query that it had then found nothing."""
+    records: dict[date, ReportedIds] = {}
+    for version in list_earlier_versions(index, watch):
+        records |= _store_of(store, version).load_records(days)
+    return {day for day, ids in records.items() if not has_news(ids)}
+
+
+def _store_of(store: DigestStore, version: Watch) -> DigestStore:
+    return replace(store, watch=(version.name, version.query), timezone=version.timezone)
+
+
 def _load_series(
     store: DigestStore,
     versions: Sequence[Watch],
@@ -73,7 +85,7 @@ def _load_series(
     """Return those earlier series that have a record of one of the days and share a person, oldest first."""
     all_series = []
     for version in versions if chosen else ():
-        records = replace(store, watch=(version.name, version.query), timezone=version.timezone).load_records(days)
+        records = _store_of(store, version).load_records(days)
         if not records:
             continue
         with suppress(BadInput):  # the query may name somebody who has left the list of people since

@@ -22,7 +22,7 @@ MAX_WATCHES = 500
 MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
 KEEP_EARLIER_QUERIES = timedelta(days=14)  # a digest reads the records of the week before its day
 MAX_EARLIER_BYTES = 40_000  # an entry holds 64 KiB
-_QUERY_FIELDS = ("query", "since", "timezone", "has_old_query", "unlisted_names")
+_QUERY_FIELDS = ("query", "since", "query_changed", "timezone", "has_old_query", "unlisted_names")
 
 
 def list_watches(index: Index) -> tuple[Watch, ...]:
@@ -39,7 +39,11 @@ def list_earlier_versions(index: Index, watch: Watch) -> list[Watch]:
     """The watch with each query that it had until recently, oldest first."""
     entry = index.get_entry(WATCH_KIND, watch.name)
     earlier = entry.value.get("earlier_queries", []) if entry else []
-    return [from_dict(Watch, {**to_dict(watch), **fields}) for fields in earlier]
+    return [_restore_version(watch, fields) for fields in earlier]
+
+
+def _restore_version(watch: Watch, query_fields: dict[str, Any]) -> Watch:
+    return from_dict(Watch, {**to_dict(watch), "query_changed": None, **query_fields})
 
 
 def get_feed_secret(index: Index, name: str) -> str:
@@ -106,10 +110,11 @@ def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Wat
 
 def _add_earlier_query(earlier: list[dict[str, Any]], before: Watch, after: Watch) -> list[dict[str, Any]]:
     """The earlier queries with that of `before`, and without those that were replaced long ago or don't fit."""
+    oldest_change = after.query_since - KEEP_EARLIER_QUERIES
     fields = to_dict(before)
-    queries = [*earlier, {name: fields[name] for name in _QUERY_FIELDS}]
+    queries = [*earlier, {name: fields.get(name) for name in _QUERY_FIELDS}]
     # A query was replaced when the next one began.
-    while len(queries) > 1 and datetime.fromisoformat(queries[1]["since"]) < after.since - KEEP_EARLIER_QUERIES:
+    while len(queries) > 1 and _restore_version(after, queries[1]).query_since < oldest_change:
         del queries[0]
     while len(json.dumps(queries)) > MAX_EARLIER_BYTES:
         del queries[len(queries) // 2]  # of many changes in a row, the first and the last most likely had a digest

@@ -42,6 +42,7 @@ class Watch:
     unconfirmed: the mail channels that get nothing, because their recipients have not agreed.
     has_old_query: the query was stored before 0.5.0, when a show's name meant its cast, and one quoted word a person.
     unlisted_names: the names of one word in its query that only stories had when it was saved, and not the gazetteer.
+    query_changed: when the query was last replaced, if that is known. Older news must also match the query of its time.
     """
 
     name: str
@@ -59,6 +60,7 @@ class Watch:
     unconfirmed: tuple[str, ...] = ()
     has_old_query: bool = field(default=False, compare=False)
     unlisted_names: tuple[str, ...] = field(default=(), compare=False)
+    query_changed: datetime | None = None
 
     def validated(self) -> Self:
         """The watch in its stored form. Raises BadInput. Doesn't parse the query."""
@@ -81,6 +83,15 @@ class Watch:
             added_by={channel: user for channel, user in self.added_by.items() if channel in self.channels},
             unconfirmed=tuple(channel for channel in self.unconfirmed if channel in self.channels),
         )
+
+    def with_query(self, query: str, now: datetime) -> Self:
+        """The watch with this query. It loses no news that was waiting, unless the query no longer matches it."""
+        return self if query == self.query else replace(self, query=query, query_changed=now)
+
+    @property
+    def query_since(self) -> datetime:
+        """When its query began to apply. Releases before 0.20 recorded a new query in `since`."""
+        return self.query_changed or self.since
 
     @property
     def label(self) -> str:

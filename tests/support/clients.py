@@ -108,7 +108,7 @@ class Agency:
 
     def ask(self, query: str) -> None:
         """Change the query of the watch."""
-        update_watch(self.index, "clients", lambda watch: replace(watch, query=query, since=self.now))
+        update_watch(self.index, "clients", lambda watch: watch.with_query(query, self.now))
 
     def add(self, *stories: Story) -> None:
         """Store each story as an event of its own."""

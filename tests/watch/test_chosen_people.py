@@ -1,7 +1,5 @@
 """Which queries of a watch are a list of people."""
 
-from dataclasses import replace
-
 import pytest
 
 from aggregator.watch import get_watch, update_watch
@@ -77,7 +75,7 @@ def test_a_little_known_name_of_one_word_is_chosen_too(read, name):
 
 
 def change_query(index, query, since):
-    update_watch(index, "harbour", lambda watch: replace(watch, query=query, since=since))
+    update_watch(index, "harbour", lambda watch: watch.with_query(query, since))
 
 
 def test_a_watch_forgets_a_query_that_was_replaced_long_ago(subscriber, index):

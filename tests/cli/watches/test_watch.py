@@ -158,7 +158,7 @@ def test_a_watch_is_changed_paused_and_resumed(run: CliRunner, data_dir: Path) -
     assert after["since"] == before["since"]
     assert after["feed"] == before["feed"]
     run("watch", "change", "harbour", "--query", "title:lighthouse")
-    assert run("watch", "show", "harbour").json["since"] > before["since"]
+    assert run("watch", "show", "harbour").json["since"] == before["since"]
     run("watch", "pause", "harbour")
     assert "daily (paused)" in run("watch", "list").stdout
     run("watch", "resume", "harbour")
