@@ -20,8 +20,9 @@ from aggregator.operations.corrections.story_moves import LoggedMove, move_stori
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
-from aggregator.query.nodes import Exact, ExactField
-from aggregator.query.visibility import including_hidden
+from aggregator.query.nodes import Exact, ExactField, any_of
+from aggregator.query.states import PROMOTION
+from aggregator.query.visibility import IS_HIDDEN, including_hidden
 from aggregator.revisions.corrections import has_correction, with_corrections, with_printed_name
 from aggregator.store import change_log
 from aggregator.store.change_log import LoggedChange
@@ -135,6 +136,8 @@ class Corrector:
         story_ids = event_wide.undo_removal(self.index, change) if event_wide.is_event_wide(change) else []
         for story_id in details.get("stories", ()):
             remove_correction(self.index, story_id, change.id)
+        if change.topic == "story" and "stories" in details and not event_wide.is_event_wide(change):
+            story_ids = self._release_reprints(change.id)
         if "moves" in details:
             move_stories_back(self.index, details["moves"], self.by)
         if "threads" in details:
@@ -205,6 +208,16 @@ class Corrector:
                 add_correction(self.index, each.id, with_printed_name(correction, each))
         self._publish(ids)
         return change
+
+    def _release_reprints(self, correction_id: str) -> list[str]:
+        """Take a correction from the reprints that got it later, and return their ids. See `dedupe/reprints.py`."""
+        self.index.refresh()  # another process may be passing it on just now
+        candidates = including_hidden(any_of((IS_HIDDEN, Exact("is", PROMOTION))))
+        rows = self.index.scan_fields(candidates, ("id", "corrections"))
+        ids = [row["id"] for row in rows if any(each["id"] == correction_id for each in row.get("corrections") or ())]
+        for story_id in ids:
+            remove_correction(self.index, story_id, correction_id)
+        return ids
 
     def _show(self, story: Story) -> LoggedChange:
         """Undo every correction that hides the story."""
