@@ -109,6 +109,7 @@ class EventGrouper:
         self._event_of: dict[str, _Event] = {}  # by story id
         self._reported: dict[str, str] = {}  # story id → the event id that the caller knows
         self._pinned: dict[str, str] = {}  # story id → the event id that a reviewer chose
+        self._successors: dict[str, str] = {}  # the id of a duplicate that has started an event → that of its original
         self._changed: dict[_Event, None] = {}  # an ordered set
         self.latest_hours = -inf  # no story that has an event was published later
         for story in sorted(self.window.stories.values(), key=attrgetter("posting")):
@@ -125,6 +126,8 @@ class EventGrouper:
 
     def put(self, story: ClusterInput) -> WindowStory:
         """Add a new or changed story. It has no event until it is passed to `assign`."""
+        if event := self._event_of.get(self._successors.pop(story.id, "")):
+            self._changed[event] = None  # it needs another id if this story starts a new event
         self.remove(story.id)
         added = self.window.put(story)
         self._record_pin(added)
@@ -142,6 +145,14 @@ class EventGrouper:
         if event:
             event.stories.remove(self.window.stories[story])
             self._changed[event] = None
+
+    def hand_over(self, duplicate: str, original: str) -> None:
+        """Let the event of an original keep the id of its duplicate, which had started that event."""
+        self._successors[duplicate] = original
+
+    def is_handed_over(self, duplicate: str) -> bool:
+        """Whether `hand_over` was called for the story with this id since it was last added."""
+        return duplicate in self._successors
 
     def event_id(self, story: str) -> str | None:
         """The event of the story with this id."""
@@ -306,7 +317,7 @@ class EventGrouper:
     def _collect_changes(self) -> dict[str, EventMatch]:
         """Give the changed events their ids, and return the stories whose event id is new to the caller.
 
-        An event keeps its id unless the story with that id is now in another event.
+        An event keeps its id unless the story with that id is now in another event. See also `hand_over`.
         """
         events, self._changed = list(self._changed), {}
         for event in events:
@@ -316,8 +327,9 @@ class EventGrouper:
         for event in events:
             if not event.stories:
                 continue
-            if not event.id or self._event_of.get(event.id, event) is not event:
-                event.id = min(event.stories, key=lambda story: (story.seen is None, story.seen, story.order)).id
+            namesake = self._successors.get(event.id, event.id)
+            if not event.id or self._event_of.get(namesake, event) is not event:
+                event.id = self._find_first_seen(event).id
             self._events[event.id] = event
             for story in event.stories:
                 if self._reported.get(story.id) != event.id:
@@ -325,6 +337,12 @@ class EventGrouper:
                     matches[story.id] = EventMatch(event.id, reason)
                     self._reported[story.id] = event.id
         return matches
+
+    def _find_first_seen(self, event: _Event) -> WindowStory:
+        """Return the story of an event that was seen first, which may have become a duplicate since."""
+        former_ids = (id for id, original in self._successors.items() if self._event_of.get(original) is event)
+        stories = [*event.stories, *(self.window.stories[id] for id in former_ids)]
+        return min(stories, key=lambda story: (story.seen is None, story.seen, story.order))
 
 
 def _still_starts(story: WindowStory, previous: _Event | None, chosen: _Event) -> bool:

@@ -17,7 +17,7 @@ from aggregator.dedupe.assignments import (
     assignment_of,
     fallback_profile,
 )
-from aggregator.dedupe.duplicates import DuplicateFinder
+from aggregator.dedupe.duplicates import ROUND, DuplicateFinder
 from aggregator.dedupe.event_corrections import CorrectableIndex
 from aggregator.dedupe.thread_writer import load_thread_story
 from aggregator.dedupe.window_file import CachedStory, WindowFile
@@ -59,12 +59,16 @@ class LoadedStories:
     def assign(self, stories: Sequence[Story]) -> list[Assignment]:
         """Return the assignments of new or changed stories, and of other stories that move as a result."""
         self.added_count += len(stories)
+        starter_ids = {story.id for story in stories if story.event_id == story.id}
         for story in stories:
             self._duplicates.discard(story.id)
             self._events.put(_window_entry(story))
 
         duplicate_ids = self._duplicates.deduplicate(stories, self._events.window)
         for duplicate_id in duplicate_ids:
+            had_own_event = duplicate_id in starter_ids or self._events.event_id(duplicate_id) == duplicate_id
+            if had_own_event or self._events.is_handed_over(duplicate_id):
+                self._keep_event_id(duplicate_id)
             self._events.detach(duplicate_id)
 
         undated_ids = {story.id for story in stories if _stays_alone(story)} - duplicate_ids
@@ -114,6 +118,13 @@ class LoadedStories:
         duplicates = [story for story in self._index.get(sorted(duplicate_ids)) if story]
         return [*stories, *duplicates]
 
+    def _keep_event_id(self, duplicate_id: str) -> None:
+        """Let a duplicate's event keep its id if the original came so late that the id may have been shown."""
+        original_id = self._duplicates.original_of(duplicate_id)
+        duplicate, original = (self._events.window.stories.get(id) for id in (duplicate_id, original_id))
+        if duplicate and original and duplicate.seen and original.seen and original.seen > duplicate.seen + ROUND:
+            self._events.hand_over(duplicate_id, original_id)
+
     def _follow_original(self, duplicate_id: str, undated_ids: set[str]) -> Assignment:
         """Return the assignment that puts a duplicate into the cluster of its original."""
         assignment = self._duplicates[duplicate_id]
@@ -132,6 +143,9 @@ class LoadedStories:
             self._threads.restore(assignment.id, assignment.cluster, thread, _intern_terms(for_threads))
             if assignment.duplicate_of:
                 self._duplicates.add(assignment)
+        for story in oldest_first:
+            if story.assignment.duplicate_of and story.assignment.cluster == story.assignment.id:
+                self._keep_event_id(story.assignment.id)
 
     def _read_related(self, ids: Iterable[str]) -> Iterable[CachedStory]:
         """Return the stories that are not loaded yet and that these ids lead to, directly or through other stories."""
