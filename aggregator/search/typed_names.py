@@ -1,6 +1,6 @@
 """Recognises listed names in the forms that only a search accepts: as a hashtag or a handle, and two joined by "and".
 
-Watches, digests and feeds don't use this, because the same words in a stored one have to keep their meaning.
+Watches and feeds don't use this, because the same words in a stored one have to keep their meaning.
 """
 
 import re
