@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 from aggregator.config.translation import format_day_and_month, gettext, ngettext
 from aggregator.digest.chosen import ChosenPerson
 from aggregator.digest.edition import BriefEvent, Clip, DigestEvent, Edition, RosterLine, count_minutes
-from aggregator.digest.event_parts import build_overnight_item
+from aggregator.digest.event_parts import build_overnight_mentions
 from aggregator.digest.parts import Arrangement, DigestPart, Naming, News, PartItem, drop_empty, join_names, lead_of
 
 MAX_OVERNIGHT_LINES = 3
@@ -32,11 +32,14 @@ def arrange_clips(edition: Edition) -> Arrangement:
     """Return the parts of a complete edition. Whoever has the most important event comes first."""
     roster = _sort_people(edition)
     mention_parts = [_build_mention_part(edition, line) for line in edition.roster]
+    own_ids = {clip.id for line in edition.roster for clip in line.overnight}
+    passing = [brief for brief in edition.since_midnight if brief.id not in own_ids]
     parts = drop_empty(
         [
             *_under_heading(gettext("Since midnight"), _build_overnight_parts(edition, roster)),
             *_build_person_parts(edition, roster),
             _build_nobodys_part(edition),
+            build_overnight_mentions(passing, edition),
             *_under_heading(gettext("Mentioned in other stories"), mention_parts),
         ]
     )
@@ -117,7 +120,7 @@ def _build_person_part(
 
 
 def _build_overnight_parts(edition: Edition, roster: Iterable[RosterLine]) -> Iterator[DigestPart]:
-    """Yield each person's stories of the night, and then the major news that is nobody's own."""
+    """Yield each person's stories of the night."""
     today = edition.until.astimezone(edition.start.tzinfo).date()
     for line in roster:
         clips = [clip for clip in line.overnight if clip.url]
@@ -125,9 +128,6 @@ def _build_overnight_parts(edition: Edition, roster: Iterable[RosterLine]) -> It
         items = tuple(_build_item(row, line.person.name, replace(edition, day=today, first_day=None)) for row in shown)
         note, path = _join_sentences(_count_more(counted)), _search_path(line.person, clips, edition.until, None)
         yield DigestPart("since_midnight", "", items, note, subheading=line.person.name, path=path)
-    own_ids = {clip.id for line in edition.roster for clip in line.overnight}
-    others = tuple(build_overnight_item(brief, edition) for brief in edition.since_midnight if brief.id not in own_ids)
-    yield DigestPart("since_midnight", "", others, subheading=gettext("Mentioned in other stories"))
 
 
 def _build_nobodys_part(edition: Edition) -> DigestPart:

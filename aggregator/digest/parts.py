@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from aggregator.config.translation import with_colon
-from aggregator.digest.edition import BriefEvent, Clip, DigestEntry, DigestEvent, ItemUpdate
+from aggregator.digest.edition import BriefEvent, Clip, DigestEntry, DigestEvent, ItemUpdate, updates_of
 from aggregator.digest.later_headlines import LaterHeadline
 from aggregator.text.printable import comparison_key
 
@@ -54,11 +54,17 @@ class PartItem:
 
     @property
     def new_namings(self) -> tuple[Naming, ...]:
-        """Return the namings without those that the summary or the quotation already has."""
-        if not isinstance(self.news, DigestEvent):
+        """Return the namings without those that the summary, the quotation or an update already has."""
+        news = self.news
+        if news is None:
             return self.namings
-        quote = self.news.shown_quote
-        shown = comparison_key(f"{self.news.teaser()} {quote.sentence if quote else ''}")
+        lead = lead_of(news)
+        texts = [update.words_below(lead.title) for update in updates_of(news, lead.id)]
+        if isinstance(news, DigestEvent):
+            texts += [news.teaser(), news.shown_quote.sentence if news.shown_quote else ""]
+        elif news.quote and news.quote.adds_to(lead.title) and not news.quote.is_headline(lead.title):
+            texts.append(news.quote.sentence)
+        shown = comparison_key(" ".join(texts))
         return tuple(naming for naming in self.namings if comparison_key(naming.entry.excerpt) not in shown)
 
 
@@ -68,6 +74,7 @@ class DigestPart:
 
     heading: empty if the part continues the one above. id: that of its element in HTML.
     subheading: whose part it is, if several share a heading. path: that of the web page with what the note counts.
+    follows_own_news: its news since midnight only mentions the chosen people, so it doesn't open the digest.
     """
 
     kind: PartKind
@@ -77,6 +84,7 @@ class DigestPart:
     id: str = ""
     subheading: str = ""
     path: str = ""
+    follows_own_news: bool = False
 
     @property
     def whose(self) -> str:

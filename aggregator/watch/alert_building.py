@@ -10,7 +10,7 @@ from aggregator.watch.bulletin import Alert
 from aggregator.watch.events import AnalysedEvent
 from aggregator.watch.facts import Fact, keys_to_store
 
-MAX_NEWS = 6  # sentences in one alert
+MAX_CORRECTIONS = 6  # in one alert. No limit cuts a retraction or a removal.
 MAX_STATEMENTS = 3
 MAX_HEADLINES = 3
 MAX_FOLLOW_UPS = 12  # further headlines; a daily message about one event collects many
@@ -27,6 +27,8 @@ def build_alert(event: AnalysedEvent, lead: Story, news: Sequence[Fact], urgency
     outlets = len({entry.outlet for entry in timeline})
     summary = choose_summary((), lead)
     changes = [fact for fact in news if not fact.quote and not fact.is_headline]
+    withdrawals = [fact for fact in changes if fact.key.startswith(("retracted:", "removed:"))]
+    changes = withdrawals + [fact for fact in changes if fact not in withdrawals][:MAX_CORRECTIONS]
     headlines = [fact for fact in news if fact.is_headline and not fact.follow_up][:MAX_HEADLINES]
     headlines += [fact for fact in news if fact.follow_up][:MAX_FOLLOW_UPS]
     return Alert(
@@ -40,7 +42,7 @@ def build_alert(event: AnalysedEvent, lead: Story, news: Sequence[Fact], urgency
         excerpt=summary.sentence if summary else "",
         outlets=outlets,
         broke=event.coverage.origin.shown_reason[:MAX_TEXT_CHARS] if outlets > 1 else "",
-        news=tuple(fact.text[:MAX_TEXT_CHARS] for fact in changes)[:MAX_NEWS],
+        news=tuple(fact.text[:MAX_TEXT_CHARS] for fact in changes),
         people=tuple(person.name[:MAX_TEXT_CHARS] for person in lead.people if person.role == "about")[:MAX_PEOPLE],
         stories=event.short_ids,
         facts=keys_to_store(event.facts),
