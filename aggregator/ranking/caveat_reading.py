@@ -7,10 +7,11 @@ from functools import partial
 from math import inf
 
 from aggregator.attribution.outlet_names import with_site_name
+from aggregator.happenings.detect import has_english_headline
 from aggregator.index.base import Index, Search
 from aggregator.index.prefetch import prefetching
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of, match_ids
+from aggregator.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of, match_ids
 from aggregator.ranking.caveats import NO_CAVEATS, Caveats, find_caveats
 from aggregator.ranking.death_turns import read_death_turns
 from aggregator.ranking.events import NOT_WITHDRAWN, group_by_event
@@ -159,8 +160,14 @@ def _search_outcomes(leads: Sequence[Story]) -> Search:
 
 
 def _search_later(leads: Sequence[Story]) -> Search:
-    later = any_of(all_of(Exact("cluster", lead.event_id), Between(lead.time, None)) for lead in leads)
+    later = any_of(all_of(Exact("cluster", lead.event_id), _match_period(lead)) for lead in leads)
     return Search(all_of(later, Not(match_ids(lead.id for lead in leads))), "newest", MAX_LATER_STORIES)
+
+
+def _match_period(lead: Story) -> Node:
+    """No search for words finds what takes back a death in another language, and the lead may be a late repeat."""
+    is_foreign_death = "death" in lead.happenings and not has_english_headline(lead)
+    return Everything() if is_foreign_death else Between(lead.time, None)
 
 
 def _match_events(leads: Sequence[Story]) -> Node:

@@ -15,6 +15,7 @@ from aggregator.model import EvidenceLabel, Story
 from aggregator.people.whose_news import list_headline_people
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.developments import find_development, is_denial, is_reversal, reverses
+from aggregator.ranking.doubted_deaths import find_doubt
 from aggregator.ranking.grave_reversals import ends_case
 from aggregator.ranking.member import Member
 from aggregator.ranking.overtaking import find_confirmation
@@ -148,7 +149,7 @@ def find_caveats(
     confirming = find_confirmation(shown, outcome, reports, hidden) if outcome else None
     confirmation = _quote_headline(confirming, "outcome", OUTCOME_HEADING) if confirming else None
     is_taken_back = outcome is not None and confirming is None and is_taken_back_by(outcome, shown)
-    quotes = [label, denial, later_headline, answer, confirmation]
+    quotes = [label, denial, _quote_doubt(shown, standing, hidden), later_headline, answer, confirmation]
     return Caveats(tuple(story_marks(shown)), _without_repeats(quotes), is_taken_back)
 
 
@@ -212,6 +213,14 @@ def _find_answer(outcome: Story, reports: Sequence[Story], hidden: Collection[st
     if sequel and (denies_in_headline(sequel, outcome) or undoes(sequel, outcome)):
         return _quote_headline(sequel, "outcome", OUTCOME_HEADING)
     return None
+
+
+def _quote_doubt(shown: Story, stories: Sequence[Story], hidden: Collection[str]) -> Caveat | None:
+    """Return the headline that may take back a death. It may be older than *shown*, so its heading claims nothing."""
+    stories = [story for story in stories if not story.promotion and not story.is_withdrawn]
+    visible = [story for story in stories if story.site not in hidden]
+    doubt = find_doubt(shown, visible) or find_doubt(shown, stories)
+    return _quote_headline(doubt, "latest", PLAIN_HEADING) if doubt else None
 
 
 def _repeats_denial(later: Story, shown: Story, denial: Caveat | None) -> bool:

@@ -4,9 +4,11 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from aggregator.digest.edition import StoryLink
 from aggregator.model import Story
 from aggregator.query.nodes import Between, all_of
 from aggregator.ranking.death_turns import scan_death_turns
+from aggregator.ranking.doubted_deaths import find_doubt, find_new_doubt
 from aggregator.ranking.turns import NewsTurn
 from aggregator.ranking.undoing import GRAVE_HAPPENINGS, refutes_grave_news
 from aggregator.ranking.weight import is_major_in_english
@@ -81,7 +83,7 @@ def add_turns(
     for turn in turns if is_urgent else ():
         urgencies[turn.story.id] = rate_turn(turn, urgent, watched)
         urgent += [turn.story] if urgencies[turn.story.id] else []
-    return [_with_turns(each, turns, urgencies) for each in checked]
+    return [_with_doubt(_with_turns(each, turns, urgencies), sent) for each in checked]
 
 
 def _list_shown_ids(alert: Alert) -> list[str]:
@@ -141,3 +143,37 @@ def _takes_lead(main: NewsTurn, turns: Iterable[NewsTurn], alert: Alert, lead: S
         return alert.is_update and not alert.urgency and not is_major_in_english(lead)
     is_refuted = any(refutes_grave_news(turn.story, lead) for turn in turns)
     return is_refuted or alert.urgency not in GRAVE_HAPPENINGS
+
+
+def _with_doubt(checked: CheckedEvent, sent: AlertedStories) -> CheckedEvent:
+    """Return the event with the headline that may take back a death which it has sent, or is about to send."""
+    event, alert = checked.event, checked.alert
+    sendable = [story for story in checked.quotable if story.id in checked.sendable]
+    shown = [story for story in sent.shown if story.id in event.stories]
+    covered = [story for story in sent.covered if story.id in event.stories]
+    doubt = find_new_doubt(sendable, shown, covered)
+    if doubt is None and alert:
+        doubt = find_doubt(event.stories[alert.story], checked.quotable)
+    if doubt is None:
+        return checked
+    is_ordinary = checked.has_only_follow_ups or alert is None
+    return replace(checked, alert=_lead_with_doubt(event, alert, doubt), has_only_follow_ups=is_ordinary)
+
+
+def _lead_with_doubt(event: AnalysedEvent, alert: Alert | None, doubt: Story) -> Alert:
+    """Return an event's alert with this story as its own, so that the death is not the subject of a message.
+
+    The headline that the alert had is listed below it. An alert about a correction or a retraction keeps its story.
+    """
+    built = build_alert(event, doubt, [headline_fact(doubt, "")], "")
+    if alert is None:
+        return built
+    links = [*built.headlines, StoryLink(alert.story, alert.title, alert.url, alert.outlet), *alert.headlines]
+    headlines = tuple({link.id: link for link in links}.values())
+    if alert.news:
+        return replace(alert, headlines=tuple(link for link in headlines if link.id != alert.story))
+    if not alert.is_update:
+        headlines = tuple(link for link in headlines if link.id != doubt.id)
+    return replace(
+        built, is_update=alert.is_update, statements=alert.statements, headlines=headlines, urgency=alert.urgency
+    )
