@@ -11,7 +11,7 @@ from aggregator.schedule.work.digests import write_html
 from aggregator.watch.digests import DigestService
 from tests.support.backends import put_and_group
 from tests.support.durations import DAY, HOUR
-from tests.support.follow_ups import HOSPITAL, make_report
+from tests.support.follow_ups import DEATH, HOSPITAL, make_report
 from tests.support.newsroom import NOON
 from tests.support.stories import unique_body
 from tests.support.watches import NEXT_MORNING, Subscriber
@@ -97,6 +97,23 @@ def test_a_watch_does_not_send_the_news_again(index, tmp_path, others):
     store_in_turn(index, ORIGINAL)
     subscriber.check(NOON + 25 * HOUR)
     assert len(subscriber.messages()) == 1
+
+
+@pytest.mark.usefixtures("small_gazetteer")
+@pytest.mark.parametrize("pace", ["15m", "urgent"])
+def test_a_watch_does_not_send_an_update_again(index, tmp_path, pace):
+    subscriber = Subscriber(index, Config.load(), tmp_path)
+    subscriber.watch(query="Merrowick", pace=pace)
+    reprint, original = (replace(make_report(DEATH, 3, site), published_precision="minute") for site in ("wire", "bay"))
+    original = replace(original, published=NOON + 2 * HOUR, first_seen=NOON + 9 * HOUR, fetched=NOON + 9 * HOUR)
+    for story in (make_report(HOSPITAL), reprint):
+        store_in_turn(index, story)
+        subscriber.check(story.fetched + HOUR)
+    sent = subscriber.titles()
+    assert sent[-1] == [reprint.title]
+    store_in_turn(index, original)
+    subscriber.check(NOON + 10 * HOUR)
+    assert subscriber.titles() == sent
 
 
 @pytest.mark.usefixtures("small_gazetteer")
