@@ -7,11 +7,12 @@ from itertools import product
 import pytest
 
 from aggregator.digest.picture import open_picture_cache
-from aggregator.drops import MovedAfterTakedown
+from aggregator.drops import MovedAfterTakedown, TakedownRequested
 from aggregator.index.takedowns import Takedown, TakedownCache, lift_takedown, load_takedowns
 from aggregator.model import Fetch
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.gate import TakedownGate
+from aggregator.pipeline.imports import ImportGate
 from aggregator.query.visibility import ALL_STORED
 from aggregator.spiders.discovery.feeds import parse_feed
 from aggregator.text.urls import canonical, story_id
@@ -104,6 +105,13 @@ def test_a_renamed_post_stays_down_when_the_feed_no_longer_lists_it(config, inde
         with pytest.raises(MovedAfterTakedown):
             gate.check_new_story(renamed, feed_id)
         gate.close((), index_answers=True)
+
+
+def test_an_import_skips_another_edition(config, index):
+    index.put([make_post()])
+    forget(config, index, make_post())
+    with pytest.raises(TakedownRequested):
+        ImportGate(index, config).check(make_post("uk/news/quill-closes", body="Britain has others.", feed_id=""))
 
 
 def test_an_edition_with_an_earlier_headline_of_the_post_is_deleted(config, index):
