@@ -26,7 +26,8 @@ FROM python:${PYTHON}-slim
 RUN apt-get update && apt-get install --yes --no-install-recommends tini && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 aggregator \
     && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin aggregator \
-    && install --directory --owner=10001 --group=10001 /project /project/var
+    && install --directory --owner=10001 --group=10001 /project \
+    && install --directory --owner=10001 --group=10001 --mode=750 /project/var
 COPY --from=build /opt/aggregator /opt/aggregator
 # Only /project/var and /tmp need to be writable. The MALLOC variables lower the peak memory of a crawl.
 ENV PATH=/opt/aggregator/bin:$PATH \

@@ -13,7 +13,7 @@ MAX_PICTURE_BYTES = 1 << 20  # typical sharing images have 50 to 500 KB
 def open_picture_cache(config: Config) -> PictureCache:
     """Return the project's picture cache, which is next to the archive."""
     return PictureCache(
-        config.archive_dir.parent / "pictures",
+        config.pictures_dir,
         config.contact,
         config.allowed_private_hosts,
         delay_s=config.download_delay,

@@ -1,12 +1,15 @@
 """Opens the backend that an INDEX setting names."""
 
 import re
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from aggregator.config.permissions import PRIVATE_FOLDER_MODE, close_to_others, find_var
 from aggregator.errors import BadSetting
 from aggregator.index.base import Index
 from aggregator.index.embedded.index import EmbeddedIndex
+from aggregator.text.files import make_folder
 
 if TYPE_CHECKING:
     from aggregator.config import Config
@@ -60,8 +63,19 @@ def without_credentials(address: str) -> str:
     return re.sub(r"^(\w+:/+)?.*@", r"\1", address, flags=re.DOTALL)
 
 
+def make_var_folder(config: "Config") -> None:
+    """Create the project's var/ without rights for others, before a folder of data creates it as its parent."""
+    var = find_var()
+    data_dirs = filter(None, (config.embedded_dir, config.archive_dir, config.digest_dir))
+    if var and any(folder.is_relative_to(var) for folder in data_dirs):
+        with suppress(OSError):  # whatever needs to write there reports that
+            make_folder(var, PRIVATE_FOLDER_MODE)
+        close_to_others([var])  # a cache may have created it just now
+
+
 def open_configured_index(config: "Config", address: str = "") -> Index:
     """Open the index of the INDEX setting, or the one at *address*, with the INDEX_* connection settings."""
+    make_var_folder(config)
     return open_index(
         address or config.index,
         api_key=config.index_api_key,

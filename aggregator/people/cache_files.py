@@ -13,6 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from aggregator.config import project
+from aggregator.config.permissions import close_to_others
 
 MAX_TOTAL_BYTES = 200 * 2**20  # the shipped gazetteer takes a tenth of this
 MAX_UNUSED_S = 30 * 24 * 3600
@@ -55,17 +56,18 @@ def create_cache_file(cache_key: str, write: Callable[[Path], None]) -> Path | N
     """
     for directory in cache_directories():
         with suppress(OSError):
-            directory.mkdir(mode=0o755, parents=True, exist_ok=True)
+            directory.mkdir(parents=True, exist_ok=True)
             handle, name = tempfile.mkstemp(suffix=".tmp", dir=directory)
             os.close(handle)
             temporary = Path(name)
             try:
                 write(temporary)
-                temporary.chmod(0o644)  # an image may build the cache as root and run as another user
+                temporary.chmod(0o640)  # it has the rosters, and the people whom the operator has entered
                 path = temporary.replace(directory / _file_name(cache_key, temporary))
             finally:
                 temporary.unlink(missing_ok=True)
             _delete_old_files(path)
+            close_to_others(directory.glob("*.sqlite"))  # those of earlier releases
             return path
     return None
 

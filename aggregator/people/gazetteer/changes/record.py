@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.archive.locks import lock_across_machines
+from aggregator.config.permissions import protect_journal
 from aggregator.errors import BadInput
 from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer.changes import location
@@ -147,7 +148,9 @@ def open_for_change(people_file: Path) -> Iterator[Path]:
             location.move_if_read_only(people_file)
         except OSError as error:
             raise BadInput(f"Could not copy the journal of people: {error}. Check the permissions of var/") from error
-        yield journal_path(people_file)
+        path = journal_path(people_file)
+        with protect_journal(path):
+            yield path
 
 
 def _parse_lines(lines: Iterable[jsonlines.Line], path: Path) -> JournalContents:
