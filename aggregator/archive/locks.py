@@ -98,4 +98,6 @@ def is_locked(path: Path) -> bool:
             fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
     except (BlockingIOError, FileNotFoundError):
         return True
+    except PermissionError:  # whoever goes on to read the file reports that
+        return False
     return False

@@ -1,12 +1,12 @@
 """Copies the contents of one index into another. Either can use either backend."""
 
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
-from typing import TypeVar
+from typing import Protocol, TypeVar
 
 from aggregator.dedupe.clusterer import CACHE_MARKER
 from aggregator.errors import BadInput, IndexUnavailable
@@ -14,19 +14,20 @@ from aggregator.index.base import Index
 from aggregator.index.rejections import RejectedStory, StoryWriter, write_accepted
 from aggregator.index.takedowns import KIND as TAKEDOWN_KIND
 from aggregator.index.takedowns import TakedownCache, load_takedowns
-from aggregator.model import Story
+from aggregator.model import PageRecord, Story
 from aggregator.query.nodes import Exact
 from aggregator.query.visibility import ALL_STORED, including_hidden
 from aggregator.revisions.corrections import join_corrections
+from aggregator.store.entries import KeyValueStore
 from aggregator.store.lease import KIND as LEASE_KIND
 from aggregator.store.lease import SCHEDULER_KIND
 
 BATCH_SIZE = 500
 WRITER_THREADS = 2  # one prepares a batch while the server processes the other's
 
-_UNFINISHED_COPY = "copy"  # kind of the entry that names the source while the target is being filled
+UNFINISHED_COPY = "copy"  # kind of the entry that names the source while the target is being filled
 # These entries only make sense in their own index.
-INTERNAL_KINDS = (_UNFINISHED_COPY, LEASE_KIND, SCHEDULER_KIND, CACHE_MARKER)
+INTERNAL_KINDS = (UNFINISHED_COPY, LEASE_KIND, SCHEDULER_KIND, CACHE_MARKER)
 
 T = TypeVar("T")
 
@@ -41,6 +42,90 @@ class CopyCounts:
     errors: tuple[str, ...] = ()
 
 
+class CopyEnd(KeyValueStore, Protocol):
+    """What a copy needs of its source and its target. `Index` documents the methods."""
+
+    def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]: ...
+
+    def delete(self, ids: Collection[str]) -> int: ...
+
+    def load(self, stories: Sequence[Story]) -> None: ...
+
+    def scan_pages(self, site: str | None) -> Iterator[PageRecord]: ...
+
+    def put_pages(self, records: Collection[PageRecord]) -> None: ...
+
+
+class CopySteps:
+    """The steps that `index copy`, a backup and a restore share. Each `copy_` method returns how much it has copied."""
+
+    def __init__(self, source: CopyEnd, target: CopyEnd, on_progress: Callable[[str], None]) -> None:
+        self._source = source
+        self._target = target
+        self._on_progress = on_progress
+        self._rejected: list[RejectedStory] = []
+
+    def copy_stories(self, stories: Iterable[Story], total: int, write: StoryWriter) -> int:
+        """Write the stories, and remember those that are rejected. total: their number, for the status messages."""
+        self._rejected = []
+        write_batch = partial(write_accepted, write, rejected=self._rejected)
+        return self.write_batches(stories, write_batch, f"of {total} stories") - len(self._rejected)
+
+    def load_missing(self, stories: Sequence[Story]) -> None:
+        """Write the stories that the target doesn't have in this form."""
+        existing = self._target.get([story.id for story in stories])
+        self._target.load([story for story, stored in zip(stories, existing, strict=True) if story != stored])
+
+    def list_errors(self) -> tuple[str, ...]:
+        """Return a message for each rejected story."""
+        return tuple(rejection.describe() for rejection in self._rejected)
+
+    def find_missing(self) -> list[Story]:
+        """Return the rejected stories of which the target has no earlier text either."""
+        return [story for story, _ in self._rejected if not any(self._target.get([story.id]))]
+
+    def release_duplicates(self, missing: Sequence[Story]) -> None:
+        """Let the duplicates of missing stories be shown instead of them."""
+        if missing:
+            self._target.delete([story.id for story in missing])
+
+    def copy_pages(self) -> int:
+        """Copy the page log."""
+        return self.write_batches(self._source.scan_pages(None), self._target.put_pages, "pages")
+
+    def copy_entries(self, *, overwrite: bool, skipped_kinds: Collection[str] = INTERNAL_KINDS) -> int:
+        """Copy the key-value store. Takedowns come first, so that a finished one has cleaned all the other entries."""
+        count = 0
+        for kind in sorted(self._source.entry_kinds(), key=lambda kind: kind != TAKEDOWN_KIND):
+            if kind in skipped_kinds:
+                continue
+            for entry in self._source.list_entries(kind):
+                existing = self._target.get_entry(kind, entry.key)
+                if existing is None:
+                    self._target.put_entry(kind, entry.key, entry.value, None)
+                elif overwrite and existing.value != entry.value:
+                    self._target.put_entry(kind, entry.key, entry.value, existing.version)
+                count += 1
+        return count
+
+    def write_batches(self, items: Iterable[T], write: Callable[[Sequence[T]], object], unit: str) -> int:
+        """Write with a bounded number of batches in flight. Returns the number of items."""
+        count = 0
+        in_flight: deque[tuple[int, Future[object]]] = deque()
+        with ThreadPoolExecutor(WRITER_THREADS) as pool:
+            for batch in batches(items):
+                in_flight.append((len(batch), pool.submit(write, batch)))
+                if len(in_flight) > WRITER_THREADS:
+                    size, future = in_flight.popleft()
+                    future.result()
+                    count += size
+                    self._on_progress(f"{count} {unit}")
+            for size, future in in_flight:
+                future.result()
+                count += size
+        return count
+
+
 class IndexCopier:
     """source_name: identifies the source when an interrupted copy is resumed. on_progress: gets status messages."""
 
@@ -48,30 +133,30 @@ class IndexCopier:
         self._source = source
         self._target = target
         self._source_name = source_name
-        self._on_progress = on_progress
-        self._rejected: list[RejectedStory] = []
+        self._steps = CopySteps(source, target, on_progress)
 
     def fill(self) -> CopyCounts:
         """Make an exact copy in an empty target, or resume one that was interrupted.
 
         Raises BadInput if the target has other data, and IndexUnavailable if the counts differ at the end.
         """
-        marker = self._target.get_entry(_UNFINISHED_COPY, self._source_name)
+        marker = self._target.get_entry(UNFINISHED_COPY, self._source_name)
         if marker is None:
             self._require_empty_target()
-            marker = self._target.put_entry(_UNFINISHED_COPY, self._source_name, {}, None)
+            marker = self._target.put_entry(UNFINISHED_COPY, self._source_name, {}, None)
             story_count = self._copy_stories(self._target.load)
         else:
-            story_count = self._copy_stories(self._load_missing)
-        counts = CopyCounts(story_count, self._copy_pages(), self._copy_entries(overwrite=True), self._list_errors())
-        missing = [story for story, _ in self._rejected if not any(self._target.get([story.id]))]
+            story_count = self._copy_stories(self._steps.load_missing)
+        page_count = self._steps.copy_pages()
+        entry_count = self._steps.copy_entries(overwrite=True)
+        missing = self._steps.find_missing()
         self._verify_counts(missing)
         if missing:
-            self._target.delete([story.id for story in missing])  # so that their duplicates are shown instead
+            self._steps.release_duplicates(missing)
             self._target.refresh()
         if marker:
-            self._target.delete_entry(_UNFINISHED_COPY, self._source_name, marker.version)
-        return counts
+            self._target.delete_entry(UNFINISHED_COPY, self._source_name, marker.version)
+        return CopyCounts(story_count, page_count, entry_count, self._steps.list_errors())
 
     def merge(self) -> CopyCounts:
         """Add the source to a target that already has stories.
@@ -79,17 +164,14 @@ class IndexCopier:
         A story that both have is merged like a new fetch. A new story keeps its revisions and is clustered with the
         target's stories. Existing key-value entries are not changed. Both sides' takedowns and corrections hold.
         """
-        entry_count = self._copy_entries(overwrite=False)
+        entry_count = self._steps.copy_entries(overwrite=False)
         takedowns = TakedownCache(self._target)
         story_count = self._copy_stories(self._merge_stories, takedowns)
         pages = (record for record in self._source.scan_pages(None) if not takedowns.has(record.site, record.url))
-        page_count = self._write_batches(pages, self._target.put_pages, "pages")
+        page_count = self._steps.write_batches(pages, self._target.put_pages, "pages")
         self._target.refresh()
         self._delete_taken_down()
-        return CopyCounts(story_count, page_count, entry_count, self._list_errors())
-
-    def _list_errors(self) -> tuple[str, ...]:
-        return tuple(rejection.describe() for rejection in self._rejected)
+        return CopyCounts(story_count, page_count, entry_count, self._steps.list_errors())
 
     def _delete_taken_down(self) -> None:
         """Apply the takedowns that came from the source to the stories that the target had."""
@@ -97,7 +179,7 @@ class IndexCopier:
             ids = takedown.keys
             if takedown.is_site and not takedown.lifted:
                 ids = frozenset(story.id for story in self._target.scan(including_hidden(Exact("site", takedown.what))))
-            for batch in _batches(ids):
+            for batch in batches(ids):
                 self._target.delete(batch)
         self._target.refresh()
 
@@ -110,10 +192,6 @@ class IndexCopier:
             )
         if self._target.list_entries(TAKEDOWN_KIND):
             raise BadInput("the target already has takedowns; choose an empty index, or add --into-existing")
-
-    def _load_missing(self, stories: Sequence[Story]) -> None:
-        existing = self._target.get([story.id for story in stories])
-        self._target.load([story for story, stored in zip(stories, existing, strict=True) if story != stored])
 
     def _merge_stories(self, stories: Sequence[Story]) -> None:
         existing = self._target.get([story.id for story in stories])
@@ -134,43 +212,7 @@ class IndexCopier:
         stories = self._source.scan(ALL_STORED)
         if excluded:
             stories = (story for story in stories if not excluded.has_story(story))
-        self._rejected = []
-        write_batch = partial(write_accepted, write, rejected=self._rejected)
-        return self._write_batches(stories, write_batch, f"of {total} stories") - len(self._rejected)
-
-    def _copy_pages(self) -> int:
-        return self._write_batches(self._source.scan_pages(None), self._target.put_pages, "pages")
-
-    def _write_batches(self, items: Iterable[T], write: Callable[[Sequence[T]], object], unit: str) -> int:
-        """Write with a bounded number of batches in flight. Returns the number of items."""
-        count = 0
-        in_flight: deque[tuple[int, Future[object]]] = deque()
-        with ThreadPoolExecutor(WRITER_THREADS) as pool:
-            for batch in _batches(items):
-                in_flight.append((len(batch), pool.submit(write, batch)))
-                if len(in_flight) > WRITER_THREADS:
-                    size, future = in_flight.popleft()
-                    future.result()
-                    count += size
-                    self._on_progress(f"{count} {unit}")
-            for size, future in in_flight:
-                future.result()
-                count += size
-        return count
-
-    def _copy_entries(self, *, overwrite: bool) -> int:
-        count = 0
-        for kind in self._source.entry_kinds():
-            if kind in INTERNAL_KINDS:
-                continue
-            for entry in self._source.list_entries(kind):
-                existing = self._target.get_entry(kind, entry.key)
-                if existing is None:
-                    self._target.put_entry(kind, entry.key, entry.value, None)
-                elif overwrite and existing.value != entry.value:
-                    self._target.put_entry(kind, entry.key, entry.value, existing.version)
-                count += 1
-        return count
+        return self._steps.copy_stories(stories, total, write)
 
     def _verify_counts(self, missing: Sequence[Story]) -> None:
         """Check that the target has everything but the *missing* stories, which it has rejected."""
@@ -186,7 +228,7 @@ class IndexCopier:
             )
 
 
-def _batches(items: Iterable[T]) -> Iterator[list[T]]:
+def batches(items: Iterable[T]) -> Iterator[list[T]]:
     iterator = iter(items)
     while batch := list(islice(iterator, BATCH_SIZE)):
         yield batch

@@ -8,39 +8,53 @@ from typing import Annotated
 import typer
 from rich.console import Console
 
+from aggregator.cli import exit_status
 from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
 from aggregator.cli.terminal import log
 from aggregator.cli.terminal.formatting import format_size
 from aggregator.cli.terminal.output import print_lines, print_message, spinner
 from aggregator.config import Config, project
+from aggregator.errors import BadInput
 from aggregator.operations import backup as backups
+from aggregator.text.counts import pluralize
 
 
 def make_backup(
     folder: Annotated[Path, typer.Argument(metavar="DIR", help="Where to store backups. Each gets a subdirectory.")],
+    without_stories: Annotated[
+        bool, typer.Option("--without-stories", help="On Elasticsearch: leave out what your snapshots have.")
+    ] = False,
 ) -> None:
     """Back up the index, the archive, the digests and the project.
 
     Crawls can keep running. Archive files that the previous backup already has are hard-linked, so daily backups are
-    cheap. Stories in Elasticsearch are not included; use Elasticsearch snapshots for them.
+    cheap. Exits with status 3 if a file could not be read, and the backup lacks it.
 
     Examples:
 
         aggregator backup /mnt/backups/aggregator
     """
     config = Config.load()
+    if without_stories and config.embedded_dir:
+        raise BadInput("--without-stories is only for Elasticsearch, whose snapshots have the stories; leave it out")
     log.start(Console(stderr=True), config.log_level)
     with open_project_index(config) as index:
         with spinner("copying the index") as progress:
-            result = backups.create_backup(index, config, folder, datetime.now(UTC), progress)
+            now = datetime.now(UTC)
+            result = backups.create_backup(index, config, folder, now, progress, with_stories=not without_stories)
         if hint := empty_index_hint(index, config):  # often a cron job that runs in the wrong directory
             print_message(hint)
     if sys.stderr.isatty():  # cron would mail this every night
         copied = format_size(result.copied_bytes)
         print_message(f"{len(result.manifest.files)} files, {result.linked} of them linked, {copied} copied")
-    if result.manifest.index == "elasticsearch":
-        print_message("stories in Elasticsearch are not included; take a snapshot of its indices on the server")
+    for link in result.outside_links:
+        print_message(f"note: {str(link)!r} is not in the backup: it is a link that leads out of the project")
+    for omission in result.manifest.omissions:
+        print_message(omission)
     print_lines([str(result.path)])
+    if result.manifest.omissions:
+        print_message("the backup has everything else; correct this, and make another")
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
 def restore_backup(
@@ -51,9 +65,9 @@ def restore_backup(
 ) -> None:
     """Verify a backup and restore it into an empty project.
 
-    In an empty directory, the backup's settings and spiders are restored first. An existing project keeps its own, and
-    its settings determine where the data goes. Existing data is never overwritten. If a restore is interrupted, run
-    the same command again.
+    In an empty directory, the project's own files are restored first. An existing project keeps its own, and its
+    settings determine where the data goes. Existing data is never overwritten, and a server that has stories keeps
+    them. If a restore is interrupted, run the same command again.
 
     Examples:
 
@@ -65,16 +79,34 @@ def restore_backup(
     with spinner(f"verifying {path}"):
         manifest = backups.verify_backup(path)
     print_message(f"{path} is intact: {len(manifest.files)} files from {manifest.made:%Y-%m-%d %H:%M} UTC")
+    for omission in manifest.omissions:
+        print_message(omission)
     if check:
         return
     if not project.is_inside_project(Path.cwd()):
         backups.restore_project(path, manifest, Path.cwd())
-    with spinner("copying"):
-        backups.restore(path, manifest, Config.load())
-    if manifest.index == "elasticsearch":
-        print_message("restored; check it with `aggregator doctor`. The backup has no stories from Elasticsearch")
-        print_message("if the server has lost them, restore its snapshot, or run `aggregator replay --all`")
-    else:
-        print_message("restored; check it with `aggregator doctor`. The first search rebuilds the full-text index")
+    with spinner("copying") as progress:
+        stories = backups.restore(path, manifest, Config.load(), progress)
+    print_message(f"restored; check it with `aggregator doctor`. {_describe_index(manifest, stories)}")
     print_message("before you start the scheduler, repeat the takedowns and corrections made since the backup")
     print_message("then run `aggregator crawl` and `aggregator watch skip`, so that nothing is sent twice")
+    if stories and stories.errors:
+        for error in stories.errors:
+            print_message(error)
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+def _describe_index(manifest: backups.Manifest, stories: backups.RestoredStories | None) -> str:
+    if manifest.index == "embedded":
+        return "The first search rebuilds the full-text index"
+    if not manifest.has_stories:
+        return (
+            "The backup has no stories from Elasticsearch\n"
+            "if the server has lost them, restore its snapshot, or run `aggregator replay --all`"
+        )
+    if stories is None:
+        return (
+            "The index still has stories, so those of the backup were not restored\n"
+            "to get them, set INDEX to a new name, and restore into another empty folder"
+        )
+    return f"The index has got {pluralize(stories.count, 'story', 'stories')}"

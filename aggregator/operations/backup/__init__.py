@@ -3,10 +3,12 @@
 from aggregator.operations.backup.creating import BackupResult, create_backup
 from aggregator.operations.backup.manifest import Manifest
 from aggregator.operations.backup.restoring import find_latest_backup, restore, restore_project, verify_backup
+from aggregator.operations.backup.server_index import RestoredStories
 
 __all__ = [
     "BackupResult",
     "Manifest",
+    "RestoredStories",
     "create_backup",
     "find_latest_backup",
     "restore",

@@ -13,17 +13,26 @@ from aggregator.errors import BadInput
 from aggregator.model import from_dict, to_dict
 
 MANIFEST_NAME = "manifest.json"
+NAME_FORMAT = "%Y%m%dT%H%M%SZ"  # of a backup's folder, so that names sort by age
+NAME_PATTERN = f"{'[0-9]' * 8}T{'[0-9]' * 6}Z"
+LOCK_NAME = ".lock"  # in a folder of backups
+DATABASE_PATH = "index/record.sqlite"  # in a backup that has the stories
+KEY_VALUES_PATH = "index/register.json"  # in one that hasn't
 VERSION = 1  # increase it when the layout of a backup changes
 CHUNK_BYTES = 1 << 20
 
 
 @dataclass(frozen=True, slots=True)
 class BackupFile:
-    """mtime_ns: the modification time of the original. Together with the size it identifies an unchanged file."""
+    """mtime_ns: the modification time of the original. Together with the size it identifies an unchanged file.
+
+    mode: the permissions of the original. Earlier releases didn't record them.
+    """
 
     size: int
     sha256: str
     mtime_ns: int = 0
+    mode: int | None = None
 
     def compare(self, path: Path) -> str:
         """Say how the file at *path* differs from this one, in words that follow its name. Empty if it is the same."""
@@ -42,6 +51,8 @@ class Manifest:
     """The contents of a backup.
 
     made: when it was created. program: the version that created it. files: by relative path.
+    folder_modes: the permissions of the original folders, by relative path.
+    omissions: a message for each thing that belongs in the backup, but is not in it.
     """
 
     made: datetime
@@ -49,6 +60,8 @@ class Manifest:
     index: Literal["embedded", "elasticsearch"]
     files: Mapping[str, BackupFile] = field(default_factory=dict)
     version: int = VERSION
+    folder_modes: Mapping[str, int] = field(default_factory=dict)
+    omissions: tuple[str, ...] = ()
 
     @classmethod
     def read(cls, folder: Path) -> Self:
@@ -63,10 +76,15 @@ class Manifest:
                 f"{str(path)!r} has version {manifest.version}, but only version {VERSION} is supported; "
                 "restore it with the release that created it"
             )
-        for name in manifest.files:
+        for name in (*manifest.files, *manifest.folder_modes):
             if PurePosixPath(name).is_absolute() or ".." in PurePosixPath(name).parts:
                 raise BadInput(f"{str(path)!r} lists {name!r}, which is outside the backup; choose another backup")
         return manifest
+
+    @property
+    def has_stories(self) -> bool:
+        """Whether the backup has the whole index, and not only the key-value store."""
+        return DATABASE_PATH in self.files
 
     def write(self, folder: Path) -> None:
         """Write the manifest and flush it to disk."""

@@ -2,29 +2,26 @@
 
 import errno
 import json
+import os
 import shutil
 import sqlite3
 import stat
 from collections.abc import Iterable, Mapping
-from contextlib import closing
+from contextlib import closing, suppress
 from itertools import islice
 from pathlib import Path
 
 from aggregator.archive import runs
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
-from aggregator.config import Config
+from aggregator.config import Config, project
+from aggregator.config.permissions import PRIVATE_FOLDER_MODE
 from aggregator.digest.storage import FOLDER
 from aggregator.errors import BadInput
 from aggregator.index import open_configured_index
-from aggregator.index.open import without_credentials
-from aggregator.operations.backup.creating import (
-    DATABASE_PATH,
-    KEY_VALUES_PATH,
-    PARTIAL_SUFFIX,
-    PROCESS_KINDS,
-    list_backups,
-)
-from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
+from aggregator.index.open import make_var_folder, without_credentials
+from aggregator.operations.backup.creating import PARTIAL_SUFFIX, list_backups
+from aggregator.operations.backup.manifest import DATABASE_PATH, KEY_VALUES_PATH, MANIFEST_NAME, Manifest
+from aggregator.operations.backup.server_index import PROCESS_KINDS, Progress, RestoredStories, restore_index
 from aggregator.people.gazetteer.changes.location import fallback_directory
 from aggregator.text.files import flush_to_disk, make_folder, replace_file, report_write_errors
 
@@ -34,6 +31,8 @@ MAX_REPORTED_PROBLEMS = 5
 PROJECT_MARK = "project/scrapy.cfg"
 # In ARCHIVE_DIR during a restore. The files alone would not tell its leftovers from a project that was just backed up.
 UNFINISHED_MARK = ".restoring"
+WORK_FOLDER = ".restoring-index"  # in ARCHIVE_DIR too
+MAX_PARTIAL_NAME_CHARS = 60  # with its suffix, any name of this length fits into 255 bytes
 SQLITE_SUFFIXES = ("-wal", "-shm", "-journal")  # SQLite applies such files to any database of the same name
 
 
@@ -51,7 +50,7 @@ def verify_backup(folder: Path) -> Manifest:
     """Check every byte of a backup and return its manifest. Raises BadInput if it is damaged."""
     manifest = Manifest.read(folder)
     problems = list(islice(manifest.find_damage(folder), MAX_REPORTED_PROBLEMS))
-    if not problems and DATABASE_PATH in manifest.files:
+    if not problems and manifest.has_stories:
         problems = _check_database(folder / DATABASE_PATH)
     if problems:
         raise BadInput(f"the backup {str(folder)!r} is damaged: {'; '.join(problems)}; choose another backup")
@@ -59,42 +58,63 @@ def verify_backup(folder: Path) -> Manifest:
 
 
 def restore_project(folder: Path, manifest: Manifest, home: Path) -> None:
-    """Restore the settings, pipelines, spiders and templates into the folder `home`.
+    """Restore the project's own files into the folder `home`.
 
-    Raises BadInput if it has anything but what an interrupted restore of this backup has left.
+    Raises BadInput if it has anything but what an interrupted restore of this backup has left, or if the files make
+    no project.
     """
     # Without scrapy.cfg the folder is no project, so that comes last. Otherwise the next attempt would skip this step.
     names = sorted(manifest.files_under("project"), key=lambda name: name == PROJECT_MARK)
     targets = {home / name.removeprefix("project/"): name for name in names}
-    own_folders = {parent for target in targets for parent in target.parents}
+    folder_modes = _find_folder_modes(manifest, "project", home)
+    own_folders = {parent for target in targets for parent in target.parents}.union(folder_modes)
     own_partial_files = set(map(_partial_path, targets))
     for path in home.rglob("*"):
         is_leftover = path in own_folders or path in own_partial_files or _is_restored(path, targets, manifest)
         if not is_leftover or targets.get(path) == PROJECT_MARK:
             raise BadInput(f"{str(home)!r} is neither a project nor empty; restore into an empty folder")
-    _copy_missing_files(folder, targets)
+    _make_folders(folder_modes)
+    _copy_missing_files(folder, manifest, targets)
+    if lacking := [part for part in project.PARTS if not (home / part).exists()]:
+        raise BadInput(f"the backup has no {' and no '.join(lacking)}; add what is missing, and restore again")
 
 
-def restore(folder: Path, manifest: Manifest, config: Config) -> None:
+def restore(
+    folder: Path, manifest: Manifest, config: Config, progress: Progress = lambda text: None
+) -> RestoredStories | None:
     """Restore the archive, digests, people and index to the locations in the settings, or finish doing so.
 
     Raises BadInput if one of them exists, unless it has only what an interrupted restore of this backup has left. The
     user's people files may exist, and are left as they are. The index comes last, so an interrupted restore never
-    looks complete.
+    looks complete. A server that has stories keeps them.
+
+    Returns what came of the stories of a server's backup, or None if none were to be restored.
     """
     targets = _data_targets(manifest, config)
     unfinished_mark = config.archive_dir / UNFINISHED_MARK
     _check_targets_are_free(manifest, config, targets if unfinished_mark.exists() else {})
+    make_var_folder(config)
     with report_write_errors(unfinished_mark):
         make_folder(config.archive_dir)
         unfinished_mark.touch()
         flush_to_disk(config.archive_dir)
-    _copy_missing_files(folder, targets)
+    _make_folders(_find_folder_modes(manifest, "digests", config.digest_dir))
+    if manifest.index == "embedded":
+        index_dir = _database_target(config).parent
+        with report_write_errors(index_dir):
+            make_folder(index_dir, PRIVATE_FOLDER_MODE)
+    _copy_missing_files(folder, manifest, targets)
+    stories = None
     if KEY_VALUES_PATH in manifest.files:
         _restore_key_values(json.loads((folder / KEY_VALUES_PATH).read_bytes()), config)
+    elif manifest.index == "elasticsearch":
+        with closing(open_configured_index(config)) as index:
+            name = f"backup {manifest.made.isoformat()}"
+            stories = restore_index(folder / DATABASE_PATH, name, index, config.archive_dir / WORK_FOLDER, progress)
     with report_write_errors(unfinished_mark):
         unfinished_mark.unlink(missing_ok=True)
         flush_to_disk(config.archive_dir)
+    return stories
 
 
 def _data_targets(manifest: Manifest, config: Config) -> Targets:
@@ -108,7 +128,7 @@ def _data_targets(manifest: Manifest, config: Config) -> Targets:
     for part, folder in folders.items():
         for name in manifest.files_under(part):
             targets.setdefault(folder / name.removeprefix(f"{part}/"), name)
-    if DATABASE_PATH in manifest.files:
+    if manifest.index == "embedded":
         targets[_database_target(config)] = DATABASE_PATH
     return targets
 
@@ -119,7 +139,7 @@ def _check_targets_are_free(manifest: Manifest, config: Config, begun: Targets) 
     def has_own_data(paths: Iterable[Path]) -> bool:
         return any(path.is_file() and not _is_restored(path, begun, manifest) for path in paths)
 
-    if DATABASE_PATH in manifest.files:
+    if manifest.index == "embedded":
         database = _database_target(config)
         if has_own_data([database]):
             raise BadInput(f"INDEX: {config.index} already exists; move it away, or set a new folder")
@@ -164,17 +184,40 @@ def _restore_key_values(values_by_kind: dict[str, dict[str, dict[str, object]]],
                 index.put_entry(kind, key, value, None)  # does not overwrite an existing entry
 
 
-def _copy_missing_files(folder: Path, targets: Targets) -> None:
+def _find_folder_modes(manifest: Manifest, part: str, place: Path) -> dict[Path, int]:
+    """Return the permissions of the folders in one part of the backup, by where they are restored, parents first."""
+    names = (name for name in sorted(manifest.folder_modes) if Path(name).is_relative_to(part))
+    return {place / Path(name).relative_to(part): manifest.folder_modes[name] for name in names}
+
+
+def _make_folders(modes: Mapping[Path, int]) -> None:
+    """Create the missing folders. The owner gets all rights, or their files could not be restored."""
+    for path, mode in modes.items():
+        with report_write_errors(path):
+            if not path.exists():
+                make_folder(path, stat.S_IRWXU)
+                path.chmod(mode | stat.S_IRWXU)
+
+
+def _copy_missing_files(folder: Path, manifest: Manifest, targets: Targets) -> None:
     """Copy the files in order. Each appears complete or not at all, and none replaces an existing one."""
     for target, name in targets.items():
         partial = _partial_path(target)
         with report_write_errors(target):
             if target.exists():
                 continue
-            with replace_file(target, temporary=partial):
-                shutil.copy2(folder / name, partial)
+            original = (folder / name).stat()
+            mode = manifest.files[name].mode
+            if mode is None:
+                mode = original.st_mode
+            with replace_file(target, mode=0o600, temporary=partial):
+                shutil.copyfile(folder / name, partial)
+                os.utime(partial, ns=(original.st_atime_ns, original.st_mtime_ns))
                 if name == DATABASE_PATH:
                     _detach_database(partial)
+                    mode |= stat.S_IWUSR  # an earlier release's backup may be write-protected
+                with suppress(PermissionError):  # some network shares have no modes
+                    partial.chmod(mode & 0o777)
 
 
 def _detach_database(database: Path) -> None:
@@ -183,7 +226,6 @@ def _detach_database(database: Path) -> None:
     It would report that the processes which ran during the backup have died. It would also trust the original's
     full-text index, if that is still in the folder, although it has the changes that were made since.
     """
-    database.chmod(database.stat().st_mode | stat.S_IWUSR)  # the backup may be write-protected
     try:
         with closing(sqlite3.connect(database)) as db, db:
             db.execute("PRAGMA journal_mode = MEMORY")  # after a crash, the file is copied again
@@ -195,7 +237,7 @@ def _detach_database(database: Path) -> None:
 
 
 def _partial_path(target: Path) -> Path:
-    return target.with_name(target.name + PARTIAL_SUFFIX)
+    return target.with_name(target.name[:MAX_PARTIAL_NAME_CHARS] + PARTIAL_SUFFIX)
 
 
 def _check_database(path: Path) -> list[str]:

@@ -1,6 +1,7 @@
 """`aggregator backup` and `aggregator restore`."""
 
 import json
+import os
 from pathlib import Path
 
 import pytest
@@ -63,3 +64,15 @@ def test_a_backup_outside_a_project_warns(run: CliRunner, data_dir: Path, monkey
     monkeypatch.chdir(data_dir)
     result = run("backup", str(data_dir / "backups"))
     assert "is not in a project" in result.stderr
+
+
+def test_a_backup_that_lacks_a_file_names_it_and_exits_with_3(project: Path, tmp_path: Path) -> None:
+    (project / os.fsdecode(b"caf\xe9.py")).touch()
+    result = run_in_subprocess(project, "backup", str(tmp_path / "backups"))
+    assert result.returncode == 3
+    assert ".py' is not in the backup" in result.stderr
+    assert ".py' is not in the backup" in run_in_subprocess(project, "restore", result.stdout.strip(), "--check").stderr
+
+
+def test_the_stories_of_an_embedded_index_cannot_be_left_out(run: CliRunner, data_dir: Path) -> None:
+    assert "only for Elasticsearch" in run("backup", str(data_dir / "backups"), "--without-stories").stderr

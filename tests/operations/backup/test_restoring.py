@@ -151,16 +151,18 @@ def test_a_project_is_restored_into_an_empty_folder_only(backup: BackupResult, t
 
 
 @pytest.mark.elasticsearch
+@pytest.mark.parametrize("with_stories", [True, False])
 def test_the_key_value_store_of_elasticsearch_is_backed_up_without_leases(
-    elasticsearch: str, data_dir: Path, config: Config, tmp_path: Path
+    elasticsearch: str, data_dir: Path, config: Config, tmp_path: Path, with_stories: bool
 ) -> None:
-    with temporary_server_index(elasticsearch, "test-backup") as address:
+    with temporary_server_index(elasticsearch) as address:
         server_index = open_index(address)
         server_index.put_entry("key", "reader", {"hash": "x"}, None)
         server_index.put_entry("lease", "tattle", {}, None)
-        backup = create_backup(server_index, config.model_copy(update={"index": address}), tmp_path / "far", NOW)
+        backup = create_backup(server_index, config, tmp_path / "far", NOW, with_stories=with_stories)
         server_index.close()
     assert backup.manifest.index == "elasticsearch"
+    assert backup.manifest.has_stories == with_stories
     target_config = make_config_in(tmp_path / "other")
     restore(backup.path, verify_backup(backup.path), target_config)
     restored = open_index(target_config.index)
@@ -172,7 +174,7 @@ def test_the_key_value_store_of_elasticsearch_is_backed_up_without_leases(
 @contextmanager
 def disk_that_fills_up(file_count: int) -> Iterator[None]:
     """Let this many files be copied, and expect the restore to fail in the middle of the next one."""
-    copy, targets = shutil.copy2, []
+    copy, targets = shutil.copyfile, []
 
     def copy_until_full(source: Path, target: Path) -> None:
         targets.append(target)
@@ -182,7 +184,7 @@ def disk_that_fills_up(file_count: int) -> Iterator[None]:
         copy(source, target)
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(shutil, "copy2", copy_until_full)
+        patch.setattr(shutil, "copyfile", copy_until_full)
         with pytest.raises(BadInput, match="free some disk space and try again"):
             yield
     targets[-1].write_bytes(b"half")  # as a killed process leaves it
@@ -264,7 +266,7 @@ def test_the_index_of_a_write_protected_backup_is_restored_writable(
     (backup.path / "index/record.sqlite").chmod(0o400)
     restore(backup.path, backup.manifest, make_config_in(tmp_path / "other"))
     (database,) = (tmp_path / "other").rglob("record.sqlite")
-    assert database.stat().st_mode & 0o777 == 0o600
+    assert database.stat().st_mode & 0o600 == 0o600
 
 
 @pytest.mark.usefixtures("data_dir")

@@ -1,0 +1,129 @@
+"""Copies the index of a server into a backup while crawls write to it, and back into an index without stories."""
+
+import shutil
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from aggregator.index import corrections
+from aggregator.index.base import Index
+from aggregator.index.copying import INTERNAL_KINDS, UNFINISHED_COPY, CopySteps, batches
+from aggregator.index.embedded.snapshot_file import SnapshotFile
+from aggregator.index.takedowns import TakedownCache, load_takedowns
+from aggregator.model import Story
+from aggregator.store import lease
+from aggregator.text.files import report_write_errors
+
+if TYPE_CHECKING:
+    from aggregator.index.elastic.index import ElasticIndex
+
+Progress = Callable[[str], None]
+
+PROCESS_KINDS = (lease.KIND, lease.SCHEDULER_KIND, "queue")  # these entries of the key-value store are never restored
+TRANSIENT_KINDS = (*INTERNAL_KINDS, *PROCESS_KINDS)  # left out of a backup of Elasticsearch
+
+
+@dataclass(frozen=True, slots=True)
+class RestoredStories:
+    """count: how many the index has got. errors: one for each story that it has rejected."""
+
+    count: int
+    errors: tuple[str, ...] = ()
+
+
+def save_index(index: "ElasticIndex", file: Path, progress: Progress) -> tuple[str, ...]:
+    """Write the whole index to a new file, and return an error for each story that the file can't hold.
+
+    It only reads the index. Raises IndexUnavailable.
+    """
+    takedowns_before = load_takedowns(index)
+    with closing(SnapshotFile(file)) as snapshot:
+        steps = CopySteps(index, snapshot, progress)
+        steps.copy_pages()  # first, because no crawl would fetch a story again that only the page log has
+        total = index.counts().stories  # this also makes the latest writes visible
+        steps.copy_stories(index.scan_stored(), total, snapshot.load)
+        steps.copy_entries(overwrite=True, skipped_kinds=TRANSIENT_KINDS)  # last, with the takedowns made meanwhile
+
+        has_deleted = _apply_takedowns(snapshot, index)
+        if load_takedowns(index) != takedowns_before:  # a takedown also finds stories that its entry doesn't name
+            has_deleted |= _delete_stories(snapshot, set(_find_deleted(snapshot, index)))
+        if has_deleted:
+            snapshot.erase_deleted()
+    return steps.list_errors()
+
+
+def restore_index(file: Path, name: str, index: Index, work_dir: Path, progress: Progress) -> RestoredStories | None:
+    """Fill an index that has no stories, or finish doing so. If it has some, only add entries, and return None.
+
+    The index may still have its key-value store, which is newer than the backup. So its entries stay, and its takedowns
+    and corrections apply. Raises BadInput, IndexUnavailable.
+
+    name: identifies the backup when a restore is resumed.
+    work_dir: is created for a copy of the file, and then deleted. The backup must not change, and may be read-only.
+    """
+    shutil.rmtree(work_dir, ignore_errors=True)
+    try:
+        with report_write_errors(work_dir):
+            work_dir.mkdir(mode=0o700)
+            shutil.copyfile(file, work_dir / file.name)
+        with closing(SnapshotFile(work_dir / file.name)) as snapshot:
+            return _fill_index(snapshot, name, index, progress)
+    finally:
+        shutil.rmtree(work_dir, ignore_errors=True)
+
+
+def _fill_index(snapshot: SnapshotFile, name: str, index: Index, progress: Progress) -> RestoredStories | None:
+    marker = index.get_entry(UNFINISHED_COPY, name)
+    if marker is None and not index.counts().stories:
+        marker = index.put_entry(UNFINISHED_COPY, name, {}, None)
+    steps = CopySteps(snapshot, index, progress)
+    steps.copy_entries(overwrite=False, skipped_kinds=TRANSIENT_KINDS)
+    if marker is None:
+        return None
+
+    def load_stories(stories: Sequence[Story]) -> None:
+        steps.load_missing(_with_later_decisions(stories, snapshot, index))
+
+    _apply_takedowns(snapshot, index)
+    count = steps.copy_stories(snapshot.scan_stored(), snapshot.count_stories(), load_stories)
+    steps.copy_pages()
+    steps.release_duplicates(steps.find_missing())
+    index.refresh()
+    index.delete_entry(UNFINISHED_COPY, name, marker.version)
+    return RestoredStories(count, steps.list_errors())
+
+
+def _with_later_decisions(stories: Sequence[Story], snapshot: SnapshotFile, index: Index) -> list[Story]:
+    """Apply what editors have decided since the backup, if the index still knows that."""
+    ids = [story.id for story in stories]
+    saved = snapshot.get_entries(corrections.KIND, ids)
+    current = index.get_entries(corrections.KIND, ids)
+    later = {id: entry for id, entry in current.items() if id not in saved or saved[id].value != entry.value}
+    return [corrections.restore_decisions(story, later.get(story.id)) for story in stories]
+
+
+def _apply_takedowns(snapshot: SnapshotFile, index: Index) -> bool:
+    """Delete from the snapshot what the takedowns of the index cover. Returns whether it had such a story."""
+    if not load_takedowns(index):
+        return False
+    takedowns = TakedownCache(index)
+    return _delete_stories(snapshot, {story.id for story in snapshot.scan_stored() if takedowns.has_story(story)})
+
+
+def _find_deleted(snapshot: SnapshotFile, index: Index) -> Iterator[str]:
+    """Yield the ids of the copied stories that the index no longer has."""
+    for ids in batches(story.id for story in snapshot.scan_stored()):
+        yield from (id for id, stored in zip(ids, index.get(ids), strict=True) if stored is None)
+
+
+def _delete_stories(snapshot: SnapshotFile, ids: set[str]) -> bool:
+    """Delete stories with their records in the page log. Returns whether there were any."""
+    if not ids:
+        return False
+    for batch in batches(ids):
+        snapshot.delete(batch)
+    for urls in batches(record.url for record in snapshot.scan_pages(None) if record.story in ids):
+        snapshot.delete_pages(urls)
+    return True
