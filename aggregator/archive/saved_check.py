@@ -32,12 +32,20 @@ class Recording:
     """The answers of one check. at: when it started. is_replay: they come from a file, and no request is sent.
 
     answers: by URL, in order. Each is a response, or the reason why there was none.
+    secrets: the replacement for each text that must not be saved, in the order in which they apply.
     """
 
     def __init__(self, at: datetime | None = None, *, is_replay: bool = False) -> None:
         self.at = at or datetime.now(UTC).replace(microsecond=0)
         self.is_replay = is_replay
         self.answers: dict[str, list[SavedResponse | str]] = defaultdict(list)
+        self.secrets: dict[str, str] = {}
+
+    def hide_secrets(self, text: str) -> str:
+        """Return a URL or another text as it may be saved."""
+        for secret, replacement in self.secrets.items():
+            text = text.replace(secret, replacement)
+        return text
 
     def to_warc(self, file_name: str) -> bytes:
         """The content of a WARC file, which is compressed if its name ends in ".gz". Raises BadInput."""

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import astuple, dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from urllib.parse import urljoin
@@ -27,6 +27,7 @@ from aggregator.sites.sources import extract_links
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery import sitemaps
 from aggregator.spiders.discovery.article import page_from_feed
+from aggregator.spiders.discovery.feed_keys import find_feed_keys
 from aggregator.spiders.discovery.limits import OnLimit, describe_size_limit
 from aggregator.spiders.discovery.links import Link
 from aggregator.spiders.support.item_editing import run_item_editor
@@ -106,15 +107,25 @@ def check_sites(
     """
     pipeline = ReadPipeline.of(config)
     checkers = [SiteChecker(config, pipeline, site(), SiteCheck(site.name)) for site in sites]
+    if recording:
+        recording.secrets = find_feed_keys(source.url for checker in checkers for source in checker.site.sources)
 
     async def visit(checker: SiteChecker, fetch: FetchPage) -> None:
         checker.now = recording.at if recording else checker.now
         await checker.check(fetch)
+        if recording:
+            _hide_secrets(checker.result, recording.hide_secrets)
         on_finished(checker.result)
 
     visits = {partial(visit, checker): checker.site for checker in checkers}
     run_visits(config, list(visits), [visit for visit, site in visits.items() if site.needs_browser], recording)
     return tuple(checker.result for checker in checkers)
+
+
+def _hide_secrets(result: SiteCheck, hide: Callable[[str], str]) -> None:
+    """What a saved check prints goes into a bug report too."""
+    result.findings = [Finding(*map(hide, astuple(finding))) for finding in result.findings]
+    result.limits = list(map(hide, result.limits))
 
 
 class SiteChecker:

@@ -16,8 +16,8 @@ from aggregator.fetch.reasons import REASONS, failure_reason
 from aggregator.fetch.transfer.bodies import Bodies
 from aggregator.fetch.transfer.challenge import CHALLENGE_HEADERS
 from aggregator.spiders.discovery.credentials import strip_credentials
+from aggregator.spiders.discovery.feed_keys import MIN_SECRET_CHARS, PLACEHOLDER
 
-MIN_SECRET_BYTES = 6  # a shorter password would be found in any text
 # Any other header may identify the user.
 SAVED_HEADERS = ("content-type", "content-encoding", "content-language", "last-modified", "location", "refresh",
                  "retry-after", "server", "x-robots-tag")  # fmt: skip
@@ -51,7 +51,8 @@ class Recorder:
         """In a replay, return or raise the next answer for the URL. The last one is repeated."""
         if not self._recording.is_replay:
             return None
-        answers = self._recording.answers.get(request.url) or [NotSaved.reason]
+        saved = self._recording.answers
+        answers = saved.get(request.url) or saved.get(self._hide_url(request)) or [NotSaved.reason]
         answer = answers.pop(0) if len(answers) > 1 else answers[0]
         if isinstance(answer, str):
             raise ERRORS_BY_REASON.get(answer, NotSaved)(request.url)
@@ -60,29 +61,37 @@ class Recorder:
         return cls(request.url, status=answer.status, headers=headers, body=answer.body)
 
     def process_response(self, request: Request, response: Response) -> Response:
-        """Record the response, decompressed and without cookies or passwords."""
+        """Record the response, decompressed and without cookies, passwords or keys."""
         if self._recording.is_replay:
             return response
         plain = response
         with suppress(failures.FetchError):  # it is saved as it is, and fails again in the replay
             plain = self._bodies.process_response(request, response)
         headers = {
-            name: quote(_scrub(value, request), safe=f"{punctuation} ")  # warcio would garble a non-ASCII URL
+            name: quote(self._scrub(value, request), safe=f"{punctuation} ")  # warcio would garble a non-ASCII URL
             for name in SAVED_HEADERS
             if (value := plain.headers.get(name))
         }
         headers.update((name, "removed") for name in CHALLENGE_HEADERS if name in plain.headers)
-        self._recording.answers[request.url].append(SavedResponse(plain.status, headers, _scrub(plain.body, request)))
+        body = self._scrub(plain.body, request)
+        self._recording.answers[self._hide_url(request)].append(SavedResponse(plain.status, headers, body))
         return response
 
     def process_exception(self, request: Request, exception: Exception) -> None:
         """Record a failure. What follows from robots.txt is decided again in a replay."""
         is_verdict = isinstance(exception, failures.RobotsForbidden | failures.RobotsUnreachable)
         if not self._recording.is_replay and not is_verdict:
-            self._recording.answers[request.url].append(failure_reason(exception))
+            self._recording.answers[self._hide_url(request)].append(failure_reason(exception))
+
+    def _hide_url(self, request: Request) -> str:
+        return self._recording.hide_secrets(request.url)
+
+    def _scrub(self, data: bytes, request: Request) -> bytes:
+        text = _remove_password(data, request).decode(errors="surrogateescape")
+        return self._recording.hide_secrets(text).encode(errors="surrogateescape")
 
 
-def _scrub(data: bytes, request: Request) -> bytes:
+def _remove_password(data: bytes, request: Request) -> bytes:
     """Remove the password of the request, which a private feed may repeat."""
     authorization = request.headers.get("Authorization") or b""
     if not authorization.startswith(b"Basic "):
@@ -90,6 +99,6 @@ def _scrub(data: bytes, request: Request) -> bytes:
     data = strip_credentials(data.decode("latin-1")).encode("latin-1")
     token = authorization.removeprefix(b"Basic ")
     for secret in (token, b64decode(token).partition(b":")[2]):
-        if len(secret) >= MIN_SECRET_BYTES:
-            data = data.replace(secret, b"removed")
+        if len(secret) >= MIN_SECRET_CHARS:
+            data = data.replace(secret, PLACEHOLDER.encode())
     return data
