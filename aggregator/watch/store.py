@@ -18,6 +18,7 @@ from aggregator.watch.watch import Watch
 
 WATCH_KIND = "watch"
 ALERT_KIND = "alert"  # keys: NAME for the state of a watch, NAME/SLOT for a bulletin, digest:NAME:… for sent digests
+TAG_WAIT_KIND = "tag-wait"  # by name, since when the digest or report of a watch waits for tags
 MAX_WATCHES = 500
 MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
 KEEP_EARLIER_QUERIES = timedelta(days=14)  # a digest reads the records of the week before its day
@@ -142,6 +143,8 @@ def remove_watch(index: Index, name: str) -> None:
     for entry in index.list_entries(ALERT_KIND):
         if entry.key == name or entry.key.startswith((f"{name}/", f"digest:{name}:")):
             _force_delete(index, ALERT_KIND, entry)
+    if tag_wait := index.get_entry(TAG_WAIT_KIND, name):
+        _force_delete(index, TAG_WAIT_KIND, tag_wait)
     delete_subscriptions(index, name)
 
 

@@ -10,6 +10,7 @@ from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.output import print_lines, print_message, sanitize_lines
 from aggregator.cli.watches.add import WatchName
 from aggregator.config import Config
+from aggregator.pipeline.reprocess.tag_finisher import TagFinisher
 from aggregator.watch import checks, store
 
 
@@ -21,7 +22,8 @@ def check_command(
 ) -> None:
     """Check the watches for new stories, and send all pending alerts.
 
-    Exits with status 3 if a channel was suspended after repeated failures, or if a watch is invalid.
+    Exits with status 3 if a channel was suspended after repeated failures, if a watch is invalid, or if a report still
+    waits for the tags of its people.
 
     Examples:
 
@@ -37,7 +39,7 @@ def check_command(
             for fault in checks.list_roster_faults(index, config, now, names or ()):
                 print_message(fault)
             return
-        report = checks.check_watches(index, config, now, names or ())
+        report = checks.check_watches(index, config, now, names or (), TagFinisher(index, config))
     print_message(
         f"watches: {report.watches}; new events: {report.told}; delivered: {report.delivered}; failed: "
         f"{report.failed}; in quiet hours: {report.waiting}; handled by another process: {report.busy}"

@@ -60,10 +60,11 @@ def _retag(index: Index, config: Config, now: datetime, limit_s: float) -> str:
         if deadline == inf:  # the time counts from the end of the first batch, which also loads the gazetteer
             deadline = time.monotonic() + limit_s
     index.refresh()
-    return _summarise(retagger.stats, has_more)
+    return summarise(retagger.stats, has_more)
 
 
-def _summarise(stats: RetagStats, has_more: bool) -> str:
+def summarise(stats: RetagStats, has_more: bool) -> str:
+    """Return the summary of a run of the job."""
     summary = f"stored stories: {stats.read} tagged again, {stats.changed} changed"
     if stats.failed:
         summary += f", {stats.failed} could not be tagged"

@@ -9,6 +9,7 @@ import os
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
+from typing import TYPE_CHECKING
 
 from aggregator.archive.compaction import compact
 from aggregator.config import Config
@@ -25,6 +26,9 @@ from aggregator.store.keeper import LeaseKeeper
 from aggregator.store.lease import LeaseLost, LeaseManager, Now
 from aggregator.text.counts import pluralize
 
+if TYPE_CHECKING:
+    from aggregator.watch.tag_wait import FinishTags
+
 log = logging.getLogger(__name__)
 JobFunction = Callable[[Index, Config, datetime], str]
 
@@ -34,18 +38,18 @@ def heat(index: Index, config: Config, now: datetime) -> str:
     return ", ".join(update_hot_sites(index, now)) or "no site covers a hot event"
 
 
-def digest(index: Index, config: Config, now: datetime) -> str:
+def digest(index: Index, config: Config, now: datetime, finish_tags: "FinishTags | None" = None) -> str:
     """Write and send yesterday's digest and any missing earlier ones."""
     from aggregator.schedule.work.digests import write_and_send
 
-    return write_and_send(index, config, now)
+    return write_and_send(index, config, now, finish_tags)
 
 
-def alerts(index: Index, config: Config, now: datetime) -> str:
+def alerts(index: Index, config: Config, now: datetime, finish_tags: "FinishTags | None" = None) -> str:
     """Check all watches and send their alerts."""
     from aggregator.watch.checks import check_watches
 
-    result = check_watches(index, config, now)
+    result = check_watches(index, config, now, finish_tags=finish_tags)
     watch_count = pluralize(result.watches, "watch", "watches")
     alert_count = pluralize(result.told, "alert")
     counts = f"{watch_count}, {alert_count}, {result.delivered} delivered, {result.failed} failed"
