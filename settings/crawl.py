@@ -26,7 +26,7 @@ RETRY_TIMES = 2  # Maximum number of retries, in addition to the first attempt.
 # The longest Retry-After that a crawl waits for, in seconds. If a host asks for a longer pause, crawls skip that host
 # until the pause is over, but for a day at most.
 RETRY_AFTER_MAX_S = 120.0
-CRAWL_DELAY_MAX_S = 30.0  # Upper limit for the Crawl-delay of robots.txt, in seconds.
+CRAWL_DELAY_MAX_S = 30.0  # With a longer Crawl-delay, in seconds, a site's crawl ends after CRAWL_LIMIT_S.
 
 MAX_STORIES_PER_CRAWL = 200  # Maximum pages to request from one site in one crawl, newest first.
 LISTING_DEPTH = 3  # Number of pages to follow in a paginated listing.

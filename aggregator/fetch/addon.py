@@ -30,6 +30,7 @@ DEFAULTS: dict[str, Any] = {
     "CONCURRENT_REQUESTS_PER_DOMAIN": 2,
     "COOKIES_ENABLED": False,  # the crawler has no session; `RedirectCookies` is the one exception
     "CRAWL_DELAY_MAX_S": 30.0,
+    "CRAWL_LIMIT_S": 900.0,
     "DEFAULT_DROPITEM_LOG_LEVEL": "INFO",
     "DOWNLOAD_DELAY": 1.0,
     "DOWNLOAD_DELAY_JITTER": 0.0,  # with Scrapy's 0.5, a request may come after half the delay

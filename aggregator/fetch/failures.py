@@ -5,7 +5,7 @@ from typing import ClassVar
 from scrapy.exceptions import IgnoreRequest
 
 from aggregator.errors import AggregatorError, ForbiddenAddress
-from aggregator.fetch.reason_groups import PAUSED
+from aggregator.fetch.reason_groups import LONG_DELAY, PAUSED
 
 
 class FetchError(AggregatorError, IgnoreRequest):
@@ -85,6 +85,12 @@ class CrawlerBlocked(HostSkipped):
     """The host was given up because it answered several pages in a row with 401, 402, 403 or 451."""
 
     reason = "refuses programs"
+
+
+class OutOfTime(HostSkipped):
+    """The host was given up because its Crawl-delay would keep the crawl waiting beyond CRAWL_LIMIT_S."""
+
+    reason = LONG_DELAY
 
 
 class NoBrowser(FetchError):

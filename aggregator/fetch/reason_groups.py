@@ -4,11 +4,12 @@ import re
 from collections.abc import Iterable
 
 PAUSED = "left alone"  # the host has asked for a pause
+LONG_DELAY = "long Crawl-delay"  # the crawl has no time left to wait as robots.txt asks
 # What a machine without a network sees. Behind the login page of a hotel's network it is "tls".
 OFFLINE_FAILURES = frozenset({"dns", "refused", "timeout", "reset", "tls", "no network"})
 NETWORK_FAILURES = OFFLINE_FAILURES | {PAUSED, "robots unreachable"}  # not "cut off": that host has answered
-HOST_FAILURES = NETWORK_FAILURES | {"stopped"}  # every other page of the host would fail, too
-NOT_THE_PAGES_FAULT = frozenset({"http 429", PAUSED, "no browser", "no network", "robots unreachable"})
+HOST_FAILURES = NETWORK_FAILURES | {"stopped", LONG_DELAY}  # every other page of the host would fail, too
+NOT_THE_PAGES_FAULT = frozenset({"http 429", PAUSED, LONG_DELAY, "no browser", "no network", "robots unreachable"})
 BUSY_STATUS = re.compile(r"http (?:429|5\d\d)")
 # A source fails with "robots unreachable" only if robots.txt has such a status.
 SERVER_FAILURE = re.compile(f"{BUSY_STATUS.pattern}|robots unreachable|{PAUSED}")

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import re
+import time
 from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from typing import Self
 from urllib.parse import urlsplit
@@ -27,12 +28,13 @@ from aggregator.fetch.failures import (
     TlsFailed,
 )
 from aggregator.fetch.identity import choose_robots_group
-from aggregator.fetch.reasons import failure_reason
+from aggregator.fetch.reasons import SUCCESS, failure_reason
 
 log = logging.getLogger(__name__)
 
 MAX_BYTES = 500 * 1024  # the minimum that RFC 9309 requires a crawler to read; the rest is ignored
 PRIORITY = 1000  # before any page of the host
+TIME_SHARE = 0.95  # of CRAWL_LIMIT_S, so that a crawl stores its results before a scheduler stops it
 ROBOTS_READ = object()  # a Scrapy signal, with the arguments origin and content_signals
 OTHER_AGENTS = "others"
 DISALLOW_ALL = b"User-agent: *\nDisallow: /"
@@ -66,10 +68,10 @@ class RobotsRules:
 
     @classmethod
     def from_response(cls, status: int, body: bytes, product: str) -> Self:
-        """A server error disallows everything. Any other status but 200 allows everything (RFC 9309)."""
+        """A server error disallows everything. Any other status but 2xx allows everything (RFC 9309)."""
         if _is_server_error(status):
             return cls(DISALLOW_ALL, product)
-        return cls(body if status == 200 else b"", product)
+        return cls(body if status in SUCCESS else b"", product)
 
     def allow(self, url: str) -> bool:
         """Whether we may fetch a URL."""
@@ -95,6 +97,9 @@ class Robots:
     It replaces Scrapy's middleware, which ignores Crawl-delay and allows everything when robots.txt fails. Here, as in
     RFC 9309, a 429, a 5xx or no response disallows the whole host for this crawl. Other 4xx statuses and broken
     redirects allow everything.
+
+    A Crawl-delay is never shortened. One above CRAWL_DELAY_MAX_S could keep a crawl going for days, so such a host is
+    only asked within CRAWL_LIMIT_S. Its other pages stay due.
     """
 
     def __init__(self, crawler: Crawler) -> None:
@@ -103,6 +108,8 @@ class Robots:
         self._crawler = crawler
         self._throttles = get_throttles(crawler)
         self._max_delay_s = crawler.settings.getfloat("CRAWL_DELAY_MAX_S")
+        self._limit_s = TIME_SHARE * crawler.settings.getfloat("CRAWL_LIMIT_S")
+        self._began_s = time.monotonic()
         self._agent = crawler.settings["ROBOTSTXT_USER_AGENT"] or crawler.settings["USER_AGENT"]
         self._parser_class = load_object(crawler.settings["ROBOTSTXT_PARSER"])
         self._rules: dict[str, asyncio.Task[RobotsRules | str]] = {}
@@ -113,7 +120,8 @@ class Robots:
         return cls(crawler)
 
     def forget_rules(self) -> None:
-        """Let each host's robots.txt be fetched again before its next request."""
+        """Let each host's robots.txt be fetched again before its next request, and the time limit begin anew."""
+        self._began_s = time.monotonic()
         self._rules.clear()
 
     async def process_request(self, request: Request) -> None:
@@ -157,11 +165,13 @@ class Robots:
         if _is_server_error(response.status):
             return _log_unreachable(origin, failure_reason(response.status))
         rules = RobotsRules.from_response(response.status, response.body, self._agent)
-        if self._parser_class is not ProtegoRobotParser and response.status == 200:
+        if self._parser_class is not ProtegoRobotParser and response.status in SUCCESS:
             rules.parser = self._parser_class.from_crawler(self._crawler, response.body)
         self._crawler.signals.send_catch_log(ROBOTS_READ, origin=origin, content_signals=rules.content_signals)
         if rules.crawl_delay_s:
-            self._throttles.get(slot).delay_s = min(rules.crawl_delay_s, self._max_delay_s)
+            self._throttles.get(slot).delay_s = rules.crawl_delay_s
+        if rules.crawl_delay_s > self._max_delay_s:
+            self._throttles.get(slot).limit_time(self._began_s + self._limit_s - time.monotonic())
         return rules
 
 

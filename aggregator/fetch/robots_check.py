@@ -14,6 +14,7 @@ from aggregator.errors import AggregatorError
 from aggregator.fetch.guarding.targets import check_url
 from aggregator.fetch.identity import robots_agent_outside_crawls
 from aggregator.fetch.plain_client import PlainClient
+from aggregator.fetch.reasons import SUCCESS
 from aggregator.fetch.robots import RobotsRules
 from aggregator.text.suffixes import registered_domain
 
@@ -56,7 +57,7 @@ class _RobotsChecker:
         except (AggregatorError, aiohttp.ClientError, OSError, ValueError) as error:
             log.info("could not read robots.txt: %s %s", str(error) or type(error).__name__, urls[0])
             return
-        if response.status == 200 or response.status in (404, 410):  # any other status may be temporary
+        if response.status in SUCCESS or response.status in (404, 410):  # any other status may be temporary
             rules = RobotsRules.from_response(response.status, response.body, self._robots_agent)
             self._results.update((url, rules.allow(url)) for url in urls)
 

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 
 from scrapy.exceptions import StopDownload
 
-from aggregator.fetch.failures import CrawlerBlocked, FetchError, HostSkipped, Stopped
+from aggregator.fetch.failures import CrawlerBlocked, FetchError, HostSkipped, OutOfTime, Stopped
 
 log = logging.getLogger(__name__)
 
@@ -49,6 +49,7 @@ class HostThrottle:
         self._paused_until = float("-inf")
         self._requested_until = float("-inf")
         self._last_start = float("-inf")
+        self._deadline = float("inf")
         self._total_pause_s = 0.0
         self._failures_in_a_row = 0
         self._busy_in_a_row = 0
@@ -78,6 +79,8 @@ class HostThrottle:
 
     async def _wait(self) -> None:
         while True:
+            if max(self._clock(), self._last_start + self.delay_s) > self._deadline:
+                self.give_up(f"its Crawl-delay of {self.delay_s:g} s allows no more within CRAWL_LIMIT_S", OutOfTime)
             if self._skip_reason is not None:
                 raise self._skip_error(f"{self.name} is skipped for this crawl: {self._skip_reason}. Try again later")
             remaining_s = max(self._paused_until, self._last_start + self.delay_s) - self._clock()
@@ -92,6 +95,10 @@ class HostThrottle:
     def is_given_up(self) -> bool:
         """Whether all further requests to the host fail without being sent."""
         return self._skip_reason is not None
+
+    def limit_time(self, left_s: float) -> None:
+        """Give up the host as soon as its delay allows no further request within this time from now."""
+        self._deadline = self._clock() + left_s
 
     def pause(self, pause_s: float) -> None:
         """Start no request for a while. If pauses overlap, the one that ends last counts."""

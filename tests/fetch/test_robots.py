@@ -128,10 +128,10 @@ def test_crawl_delay_applies_between_all_requests(fetcher: Fetcher, server: Host
     assert all(at_s - start_s > 0.29 * number for number, at_s in enumerate(times))  # load only makes them later
 
 
-def test_an_excessive_crawl_delay_is_capped(fetcher: Fetcher, server: HostileServer) -> None:
+def test_a_crawl_delay_beyond_the_time_limit_ends_the_crawl_at_once(fetcher: Fetcher, server: HostileServer) -> None:
     server.robots, server.crawl_delay = "delay", 9000
     result = fetcher.fetch(server.url("/story"), ALLOWED_PRIVATE_HOSTS=[server.address], CRAWL_DELAY_MAX_S=0.2)
-    assert result.outcomes[server.url("/story")].reason is None
+    assert result.outcomes[server.url("/story")].reason == "long Crawl-delay"
 
 
 def test_robots_txt_is_not_requested_if_robotstxt_obey_is_false(fetcher: Fetcher, server: HostileServer) -> None:

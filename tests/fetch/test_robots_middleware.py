@@ -81,10 +81,15 @@ def test_each_host_is_asked_once_even_outside_the_domains_of_the_site():
     assert all(request.meta["allow_offsite"] and request.meta["dont_obey_robotstxt"] for request in requests)
 
 
-@pytest.mark.parametrize(("asked_s", "delay_s"), [(7, 7), (9000, 30)])
-def test_crawl_delay_slows_down_the_host_up_to_a_limit(throttles, asked_s, delay_s):
-    find_refusals(make_crawler(f"User-agent: *\nCrawl-delay: {asked_s}"), HOME)
+@pytest.mark.parametrize("delay_s", [7, 9000])
+def test_the_whole_crawl_delay_slows_down_the_host(throttles, delay_s):
+    find_refusals(make_crawler(f"User-agent: *\nCrawl-delay: {delay_s}"), HOME)
     assert throttles.get(SLOT).delay_s == delay_s
+
+
+@pytest.mark.parametrize("status", [200, 201, 203, 206])
+def test_the_rules_count_with_any_successful_status(status):
+    assert find_refusals(make_crawler(DISALLOW_ALL, status), f"{HOME}/story") == [RobotsForbidden]
 
 
 def test_a_signal_against_search_applies_to_pages_but_not_to_their_resources():

@@ -23,7 +23,7 @@ from twisted.python.failure import Failure
 from yarl import URL
 
 from aggregator.fetch.addon import get_throttles, size_limit
-from aggregator.fetch.failures import Forbidden, NotHttp, Offline, Stopped, TlsFailed, TooLarge
+from aggregator.fetch.failures import Forbidden, NotHttp, Offline, OutOfTime, Stopped, TlsFailed, TooLarge
 from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.network import network
 from aggregator.fetch.transfer.connection import ANNOUNCED_LENGTH
@@ -90,14 +90,21 @@ class Handler(BaseDownloadHandler):
         """The response, whatever its status. Raises FetchError, or one of Scrapy's errors if a retry may help."""
         target = check_url(request.url, self._allowed)
         if self._throttles.is_stopping():
-            # Up to CONCURRENT_REQUESTS are waiting, and Scrapy would release them one DOWNLOAD_DELAY apart.
-            self._crawler.engine.downloader.slots[request.meta["download_slot"]].delay = 0.0
+            self._release_waiting(request)
             raise Stopped(f"{request.url!r} was not requested, because the crawl was stopped")
-        async with self._throttles.get(target.slot).acquire():
-            with translate_errors(request.url):
-                if target.slot in self._allowed:
-                    return await self._download(self._session(is_exempt=True), request)
-                return await self._download_public(request, target.host)
+        try:
+            async with self._throttles.get(target.slot).acquire():
+                with translate_errors(request.url):
+                    if target.slot in self._allowed:
+                        return await self._download(self._session(is_exempt=True), request)
+                    return await self._download_public(request, target.host)
+        except OutOfTime:
+            self._release_waiting(request)
+            raise
+
+    def _release_waiting(self, request: Request) -> None:
+        """Let the host's other requests fail at once. Scrapy would release them one DOWNLOAD_DELAY apart."""
+        self._crawler.engine.downloader.slots[request.meta["download_slot"]].delay = 0.0
 
     async def close(self) -> None:
         """Close the connections that are kept alive."""

@@ -4,11 +4,13 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
+from aggregator.fetch.reason_groups import LONG_DELAY
 from aggregator.index.base import Index
 from aggregator.operations.crawl_history import CrawlHistory, load_histories
 from aggregator.operations.health.checks import retired_sites
 from aggregator.operations.health.incident import Incident
 from aggregator.operations.site_status import SiteState, format_status
+from aggregator.text.counts import pluralize
 
 RECENT = timedelta(days=2)
 
@@ -22,18 +24,39 @@ def failing(
 ) -> tuple[str, ...]:
     """One line for each failing site without an open incident: its status, since when, and why.
 
+    A site whose last crawl ran out of time for its Crawl-delay gets a line even if some of its stories arrive.
+
     open_sites: as for `check_health`. Raises IndexUnavailable.
     """
     skipped_sites = {incident.site for incident in incidents if incident.is_open} | retired_sites(index, open_sites)
     lines = []
     for history in load_histories(index):
-        if history.standing in (None, "works") or history.site in skipped_sites or _is_old_problem(history, now):
+        if history.site in skipped_sites or _is_old_problem(history, now):
             continue
-        line = f"{history.site} {format_status(history.standing, history.since, now, zone)}"
-        latest = history.recent[-1]
-        reasons = ", ".join(sorted({*latest.failed, *latest.discovery_failed, *latest.headlines, *latest.dropped}))
-        lines.append(f"{line} ({reasons})" if reasons else line)
+        if line := _describe_long_delay(history) or _describe_status(history, now, zone):
+            lines.append(line)
     return tuple(lines)
+
+
+def _describe_status(history: CrawlHistory, now: datetime, zone: ZoneInfo) -> str:
+    if history.standing in (None, "works"):
+        return ""
+    line = f"{history.site} {format_status(history.standing, history.since, now, zone)}"
+    latest = history.recent[-1]
+    reasons = ", ".join(sorted({*latest.failed, *latest.discovery_failed, *latest.headlines, *latest.dropped}))
+    return f"{line} ({reasons})" if reasons else line
+
+
+def _describe_long_delay(history: CrawlHistory) -> str:
+    left = 0
+    for latest in history.recent[-1:]:
+        left = latest.failed.get(LONG_DELAY, 0) + latest.discovery_failed.get(LONG_DELAY, 0)
+    if not left:
+        return ""
+    return (
+        f"{history.site} has such a long Crawl-delay in its robots.txt that its last crawl had no time for "
+        f"{pluralize(left, 'request')}; if that goes on, raise CRAWL_LIMIT_S"
+    )
 
 
 def load_site_states(index: Index, now: datetime, open_sites: Collection[str] | None = None) -> dict[str, SiteState]:

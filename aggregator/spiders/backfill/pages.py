@@ -11,7 +11,7 @@ from typing import Literal
 from scrapy import signals
 
 from aggregator.drops import Consent, EmptyPage, NoText, SoftError, TakedownRequested
-from aggregator.fetch.failures import CrawlerBlocked, HostSkipped
+from aggregator.fetch.failures import CrawlerBlocked, HostSkipped, OutOfTime
 from aggregator.fetch.throttle import MAX_BLOCKED
 from aggregator.model import HEADLINE, PageRecord
 from aggregator.operations.backfill_report import BackfillReport
@@ -29,7 +29,7 @@ from aggregator.text.urls import canonical, story_id
 
 MAX_FAILURES_IN_A_ROW = 30  # of pages; the site is then down, or refuses us
 IDLE_POLL_S = 0.05
-NOT_SENT = frozenset({HostSkipped.reason, CrawlerBlocked.reason})
+NOT_SENT = frozenset({HostSkipped.reason, CrawlerBlocked.reason, OutOfTime.reason})
 _FAILURES_WITH_STATUS_200 = frozenset({Consent.reason, EmptyPage.reason, SoftError.reason})
 
 Send = Callable[[PageRecord], Awaitable[None]]  # gives Scrapy the request for a page

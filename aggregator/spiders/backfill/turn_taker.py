@@ -107,8 +107,13 @@ class TurnTaker:
         return True
 
     async def _keep_delay(self) -> None:
-        """Wait as between two requests, because another process may ask the site right before or after a turn."""
-        await asyncio.sleep(max(self._spider.config.download_delay, self._throttles.longest_delay_s))
+        """Wait as between two requests, because another process may ask the site right before or after a turn.
+
+        Its first request is for robots.txt, and it waits the whole Crawl-delay after that. So this wait may be shorter.
+        """
+        config = self._spider.config
+        crawl_delay_s = min(self._throttles.longest_delay_s, config.crawl_delay_max_s)
+        await asyncio.sleep(max(config.download_delay, crawl_delay_s))
 
     def _describe_obstacle(self) -> str:
         if self.takedowns.has(self._spider.name):
