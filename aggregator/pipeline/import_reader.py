@@ -20,6 +20,7 @@ from aggregator.text.printable import sanitize
 
 MAX_NAMED_COLUMNS = 5  # in a note
 MAX_UNUSED_FIELDS = 30  # in the note about a JSON file
+_FIELDS_OF_READ = {"canonical_url", "dropped", "published_source"}  # by which its output is recognised
 _MARKS_AND_SPACES = b"\xef\xbb\xbf\xff\xfe \t\r\n"  # the byte order marks of UTF-8 and UTF-16, and white space
 
 
@@ -65,6 +66,13 @@ class ImportReader:
     def is_date_guessed(self) -> bool:
         """Whether the dates come from a column that was recognised only by its content."""
         return bool(self._date_column)
+
+    def is_news_without_date(self, fields: Mapping[str, Any]) -> bool:
+        """Return whether a record is news even without a date.
+
+        That holds for the output of `aggregator read`, and for our JSON export, which marks history. No table does.
+        """
+        return not self._is_table and (fields.keys() >= _FIELDS_OF_READ or bool(read_exported_state(fields)))
 
     def read(self, report: Callable[[str], object]) -> Iterator[tuple[str, Mapping[str, Any] | str]]:
         """Yield the place of each record, such as "line 3", and its fields or why they cannot be read.

@@ -117,7 +117,7 @@ def test_a_column_for_another_date_is_no_rival(write: Writer) -> None:
 def test_a_story_with_an_unreadable_date_is_imported_and_counted(write: Writer, index: Index) -> None:
     steps = list(import_files(index, Config.load(), [write(url=URLS, seen=[DAYS[0], "unknown"])]))
     assert len(list(index.scan(Everything()))) == 2
-    assert "1 story has no date, so it counts as today's" in steps[-1].note
+    assert "1 story has no date, so it is stored as history" in steps[-1].note
 
 
 @given(strategies.from_regex(r"[0-9]{1,4}[-/.][0-9]{1,2}[-/.]20[0-9]{2}", fullmatch=True))
