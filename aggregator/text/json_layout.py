@@ -13,6 +13,13 @@ SIDE_LIST_NAME = re.compile(  # but not "history", "comment" or "diversions", wh
     re.I,
 )
 
+UNPUBLISHED_NAME = re.compile(  # but not "overdrafts", "draft_picks" or "posts_with_comments", which may be stories
+    r"(?:(?:post|page|article|story|blog|reader|user|recent|wp)s?.?)?(?:draft|comment)(?:s|s?.?list)|"
+    r"draft.?(?:posts|pages|articles|stories)",
+    re.I,
+)
+_STEP_SEPARATOR = re.compile(r"[.\[]")  # in the name of a part
+
 IsRecord = Callable[[Mapping[str, Any]], bool]
 
 
@@ -41,6 +48,11 @@ class _DocumentPart:
         """Whether its name says that it has the revisions of posts or their comments, which repeat their URLs."""
         return SIDE_LIST_NAME.search(self.name) is not None
 
+    @property
+    def is_unpublished(self) -> bool:
+        """Whether one of the keys that lead to it says that it has drafts or comments, which no outlet has reported."""
+        return any(map(UNPUBLISHED_NAME.fullmatch, _STEP_SEPARATOR.split(self.name)))
+
 
 @dataclass(frozen=True, slots=True)
 class RecordFinder:
@@ -55,8 +67,14 @@ class RecordFinder:
         report: gets a note if several parts are used, and one if a part with objects is left out.
         """
         parts = list(self._split(document, name="", depth=0))
+        skipped = [part for part in parts if part.is_unpublished and any(map(self.is_record, _objects(part.items)))]
+        if skipped:
+            report(f"drafts and comments are not used: {_describe(skipped)}")
+            parts = [part for part in parts if not part.is_unpublished]
         main = self._find_main_part(document, parts)
         chosen = self._choose(parts, main)
+        if skipped and not chosen:
+            return []
         if not chosen:
             return document if isinstance(document, list) else [document]
         records = list(chosen[0].items)
@@ -109,7 +127,8 @@ class RecordFinder:
 
     def _find_longest_list(self, value: Any, depth: int) -> list[Any]:
         if isinstance(value, dict) and not self.is_record(value) and depth < MAX_DEPTH:
-            lists = {key: self._find_longest_list(child, depth + 1) for key, child in value.items()}
+            keys = [key for key in value if not UNPUBLISHED_NAME.fullmatch(key)]
+            lists = {key: self._find_longest_list(value[key], depth + 1) for key in keys}
             post_lists = [items for key, items in lists.items() if items and not SIDE_LIST_NAME.search(key)]
             return max(post_lists or lists.values(), key=len, default=[])
         items = value if isinstance(value, list) else [value]
