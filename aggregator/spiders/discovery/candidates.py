@@ -7,21 +7,17 @@ from typing import Any
 
 from lxml import etree
 
-from aggregator.reading.titles import TITLE_SEPARATOR
 from aggregator.spiders.discovery import wordpress
 from aggregator.spiders.discovery.links import Link, UnreadableSource, absolute_url
 from aggregator.spiders.discovery.listings import parse_listing
 from aggregator.spiders.discovery.markup import parse_html
-from aggregator.spiders.discovery.platforms import outlet_domain
 from aggregator.spiders.discovery.scope import section_of
-from aggregator.text.printable import comparison_key
+from aggregator.spiders.discovery.site_names import find_site_name
 from aggregator.text.urls import find_domain, is_story_like
 
 COMMON_FEED_PATHS = ("/feed/", "/rss.xml")
 MAX_CANDIDATES = 5  # feeds, and as many sitemaps
 MIN_LISTING_STORIES = 3
-MAX_TITLE_CHARS = 80
-MAX_NAME_WORDS = 4  # a longer part of a page's title is a slogan
 _FEED_TYPE = re.compile(r"rss|atom|rdf|feed\+json|/(?:xml|json)\s*(?:;|$)", re.IGNORECASE)
 _FEED_PATH = re.compile(r"/(?:feed|rss|atom)(?:[./?]|$)|\.rss$", re.IGNORECASE)
 _FEED_LABEL = re.compile(r"(?:rss|atom)(?:[ -]?feed)?|feed", re.IGNORECASE)
@@ -69,7 +65,7 @@ def discover(body: bytes, url: str, robots: str = "", content_type: str = "") ->
         feeds=tuple(feeds),
         sitemaps=find_sitemaps(robots, url),
         listings=(url,) if len(stories) >= MIN_LISTING_STORIES else (),
-        title=_site_name(page, url),
+        title=find_site_name(page, url),
     )
 
 
@@ -122,19 +118,3 @@ def _same_site_urls(hrefs: Iterable[str], url: str) -> tuple[str, ...]:
 def _is_same_site(first_url: str, second_url: str) -> bool:
     domain = find_domain(first_url)
     return bool(domain) and domain == find_domain(second_url)
-
-
-def _site_name(page: Any, url: str) -> str:
-    """The declared name, else the part of the page's title that is most like a name, else the domain."""
-    if declared := str(page.xpath("string(//meta[@property='og:site_name']/@content)")).split():
-        return " ".join(declared)[:MAX_TITLE_CHARS]
-    title = " ".join(str(page.xpath("string(//title)")).split())
-    domain = outlet_domain(url).removeprefix("www.")
-    parts = [part for part in TITLE_SEPARATOR.split(title.replace(": ", " | ")) if comparison_key(part)]
-    label = comparison_key(domain.partition(".")[0])
-    names = [part for part in parts if len(part.split()) <= MAX_NAME_WORDS and part.lower() != "home"]
-    if matching := [name for name in names if label in comparison_key(name) or comparison_key(name) in label]:
-        return min(matching, key=lambda name: abs(len(name) - len(label)))[:MAX_TITLE_CHARS]
-    if not names:
-        return domain if title else ""
-    return names[-1 if section_of(url) else 0][:MAX_TITLE_CHARS]  # as in "Name | Slogan" and "Section | Name"
