@@ -35,6 +35,7 @@ class BackfillReport:
     list_ends: how each feed or listing ended that doesn't reach the day, by the URL of its last page.
     stopped: why the work ended early; empty if it didn't. skipped: why it was not begun.
     is_worth_retry: something failed for a reason that may pass. is_running: the site is being worked on.
+    has_new_unread_list: a list is gone, refused, unreadable or cut, and no earlier backfill has said so.
     is_waiting: the site waits because too many others are being worked on.
     galleries: links in sitemaps that were skipped, because their URLs are those of galleries.
     in_scope, out_of_scope: the other links in sitemaps, of any age.
@@ -66,6 +67,7 @@ class BackfillReport:
     out_of_scope: int = 0
     lacks_sections: bool = False
     is_covered_by_feeds: bool = False
+    has_new_unread_list: bool = False
     _last_dates: deque[datetime] = field(default_factory=lambda: deque(maxlen=POSITION_STORIES))
     _measured_from: tuple[datetime, datetime] | None = None  # the newest position so far, and when that was
 
@@ -147,7 +149,8 @@ class BackfillReport:
     @property
     def needs_attention(self) -> bool:
         """Whether the command should be repeated."""
-        return bool(self.stopped or self.is_worth_retry or (self.unchecked and not self.is_covered_by_feeds))
+        has_unchecked = self.unchecked and not self.is_covered_by_feeds
+        return bool(self.stopped or self.is_worth_retry or self.has_new_unread_list or has_unchecked)
 
     @property
     def done_share(self) -> float | None:

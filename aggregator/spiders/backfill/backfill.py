@@ -10,6 +10,7 @@ from scrapy import signals
 
 from aggregator.errors import ArchiveFull, IndexUnavailable, describe_error
 from aggregator.fetch.reason_groups import REDIRECT_LOOP
+from aggregator.fetch.reasons import may_pass
 from aggregator.model import PageRecord
 from aggregator.operations.backfill_report import BackfillReport
 from aggregator.pipeline.item import Item
@@ -19,6 +20,7 @@ from aggregator.spiders.backfill.paged_lists import PagedList
 from aggregator.spiders.backfill.pages import BackfillPages
 from aggregator.spiders.backfill.sitemap_tree import SitemapTree
 from aggregator.spiders.backfill.turn_taker import BackfillStopped
+from aggregator.spiders.backfill.unread_lists import remember_unread_lists
 from aggregator.spiders.discovery import candidates, wordpress
 from aggregator.spiders.discovery.links import Link
 from aggregator.spiders.discovery.polling import SourcePoller
@@ -77,6 +79,7 @@ class Backfill:
                     await self._read_sources()
                     await self.pages.retry_failed()
                     await self._check_for_block()
+                    await self._check_unread_lists()
                     self.report.stopped = ""
             except BackfillStopped as stop:
                 self.report.stopped = str(stop)
@@ -127,8 +130,15 @@ class Backfill:
         await self._sitemaps.walk()
         has_reached_day |= await self._walk(source for source in sources if source.kind == "listing")
         await self._fill_gaps([source for source in guesses if source not in apis], needs_listing=not has_reached_day)
-        if not self._counts.sources:
-            raise BackfillStopped(f"no list could be read; see why with `aggregator sites check {self._spider.name}`")
+
+    async def _check_unread_lists(self) -> None:
+        """Ask for another run, but only once for a list whose failure will last, because scripts repeat on request."""
+        report, site = self.report, self._spider.name
+        lasting = [url for url, reason in report.unread_lists.items() if not may_pass(reason)]
+        report.has_new_unread_list = await asyncio.to_thread(remember_unread_lists, self._run.index, site, lasting)
+        is_known_failure = bool(lasting) and not report.has_new_unread_list and not report.is_worth_retry
+        if not self._counts.sources and not is_known_failure:
+            raise BackfillStopped(f"no list could be read; see why with `aggregator sites check {site}`")
 
     async def _check_for_block(self) -> None:
         """Ask for another run if the site seems to refuse all pages. Some do so with endless redirects."""

@@ -44,3 +44,21 @@ def test_a_server_error_lasts_only_after_max_failures(site, backfill, posts):
     fail(site, posts[:1], 500)
     for status in (3, 3, 0):
         assert backfill(status=status, MAX_FAILURES="3")["why_incomplete"].startswith("1 page failed")
+
+
+@pytest.mark.parametrize(("status", "second_exit"), [(404, 0), (403, 0), (503, 3)])
+def test_a_list_that_stays_unreadable_counts_only_the_first_time(site, project, backfill, status, second_exit):
+    sitemap = site.put_sitemap("/new.xml", site.add_posts(range(10, 100, 20)))
+    site.responses["/old.xml"] = MockResponse(b"", status, {})
+    project.add_site("quay", sitemaps=(sitemap, site.url("/old.xml")))
+    backfill(status=3)
+    assert backfill(status=second_exit)["unread_lists"] == {site.url("/old.xml"): f"http {status}"}
+
+
+def test_another_list_that_is_gone_counts_again(site, project, backfill):
+    sitemap = site.put_sitemap("/new.xml", site.add_posts([10]))
+    project.add_site("quay", sitemaps=(sitemap, site.url("/old.xml")))
+    backfill(status=3)
+    del site.responses["/new.xml"]
+    backfill(status=3)
+    assert not backfill()["is_complete"]

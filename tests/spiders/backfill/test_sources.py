@@ -115,7 +115,7 @@ def test_a_refused_page_in_the_middle_of_a_feed_is_not_its_end(site, project, ba
     site.put_feed("/feed/?paged=2", site.add_posts([20]))
     site.responses["/feed/?paged=3"] = MockResponse(b"", 403)
     project.add_site("quay", feeds=(site.put_feed("/feed/", site.add_posts([10])),))
-    assert backfill()["unread_lists"] == {site.url("/feed/?paged=3"): "http 403"}
+    assert backfill(status=3)["unread_lists"] == {site.url("/feed/?paged=3"): "http 403"}
 
 
 def test_only_a_backfill_follows_an_archived_feed(site, project, backfill, stored):
