@@ -12,6 +12,7 @@ from aggregator.demo.outlets import DemoOutlets
 from tests.support.cli import CliResult, CliRunner, run_in_subprocess
 from tests.support.mock_blog import Post, add_rss_feed
 from tests.support.mock_site import MockResponse, MockSite
+from tests.support.pages import make_article
 
 SPEC = (
     "from aggregator.spiders.base import NewsSpider\n\nclass Site(NewsSpider):\n    name = {!r}\n    feeds = ({!r},)\n"
@@ -159,6 +160,20 @@ def test_a_saved_check_keeps_redirects_and_failures_but_no_secrets(site: MockSit
     assert site.requests == []
     saved = (newsroom.folder / "quay.warc").read_text().lower()
     assert [word for word in ("hello", "sesame", "ginger", "cookie", "authorization") if word in saved] == ["hello"]
+
+
+def test_a_saved_check_has_no_key_and_can_be_repeated(site: MockSite, tmp_path: Path) -> None:
+    key = "x7Kq2VbN9sLw4TzR"
+    newsroom = Project(tmp_path / "newsroom", site.address)
+    site.responses[f"/feed?key={key}"] = MockResponse(b"", 302, {"Location": f"/new/{key}"})
+    site.add_feed(f"/new/{key}", f"/story/1?member={key}")
+    site.put(f"/story/1?member={key}", make_article())
+    newsroom.add_site("quay", site.url(f"/feed?key={key}"))
+    live = newsroom.run("sites", "check", "quay", "--save", "quay.warc")
+    repeated = newsroom.run("sites", "check", "quay", "--from", "quay.warc")
+    assert "ok   body: " in live.stdout
+    assert repeated.stdout == live.stdout
+    assert key not in (newsroom.folder / "quay.warc").read_text() + live.stdout + live.stderr
 
 
 @pytest.mark.parametrize("arguments", [("--save", "a.warc"), ("tmz", "--save", "a.warc", "--from", "b.warc")])
