@@ -61,7 +61,10 @@ MAY_HAVE_FULL_DATE = re.compile(r"\d(?:\d{3}|[./-]\s?\d\d?[./-]\s?\d)")
 MAY_HAVE_DATE = re.compile(rf"\d|{RELATIVE_DATE.pattern}", re.I)
 # /2026/11/23/, /2026/1/5/, /20261123-, /2026/nov/23/
 DATE_IN_URL = re.compile(
-    rf"/((?:19|20)\d\d)(?=\D|\d{{4}}(?!\d))([/-]?)(0?[1-9]|1[0-2]|{MONTH})\2(0?[1-9]|[12]\d|3[01])(?=[/_-]|$)"
+    rf"/((?:19|20)\d\d)(?=\D|\d{{4}}(?!\d))([/-]?)(0?[1-9]|1[0-2]|{MONTH})\2"
+    # In "/2026/12/10-things", the number begins the headline. With a leading zero or before an id, it is a day.
+    r"(?!(?<=/)[1-9]\d?[_-](?!\d+(?:/|$)))"
+    r"(0?[1-9]|[12]\d|3[01])(?=[/_-]|$)"
 )
 # A key such as "datePublished" and its value. Starting with two letters is ten times as fast as starting with a quote.
 DATE_IN_SCRIPT = re.compile(
