@@ -1,23 +1,24 @@
 """Finds where a page goes on with further stories in full, each under a heading that is styled like its headline.
 
 The items of a list and the entries of a live blog may have such headings too, and so may the sections of a story. So a
-heading ends the story only if the markup shows that another one begins there. In doubt, the text stays.
+heading ends the story only if a whole story precedes it, and another topic follows. Real templates give the further
+stories no markup in common: their boxes have any name, and may differ from that of the page's own story.
 """
 
 import re
 from collections.abc import Sequence
-from itertools import dropwhile, islice, takewhile
+from itertools import dropwhile, islice, pairwise
 
 from lxml import html
 
-from aggregator.reading.body.other_stories import MIN_HEADLINE_WORDS, MIN_PROSE_WORDS
+from aggregator.reading.body.other_stories import MIN_HEADLINE_WORDS, MIN_PROSE_WORDS, leads_to_story
 from aggregator.reading.data import any_of
 from aggregator.reading.language import stem_words, uncommon_words
 from aggregator.reading.markup.blocks import Block, count_words, ends_sentence, short_text, text_blocks
 
 MIN_OWN_PARAGRAPHS = 2  # a single one may introduce a list
 MIN_PARAGRAPH_WORDS = 12
-OPENING_BLOCKS = 12  # after a headline, with its byline and date
+OPENING_PARAGRAPHS = 10  # of a story, which show its topic
 MIN_NEW_WORDS = 2  # of a headline, which its text repeats and the story before it lacks
 MAX_TWINS = 50  # more are no appended stories
 MAX_LABEL_CHARS = 30  # of the number or time beside a heading
@@ -26,9 +27,6 @@ NUMBERED = re.compile(r"\W*(?:[^\W\d_]+\.? ?)?\d{1,3}(?:$|\s?[.):/–—-](?!\w)
 TIME_OF_DAY = re.compile(r"\b\d\d?(?:[:.h][0-5]\d\b| ?[ap]\.?m\b)", re.I)
 YEAR = re.compile(r"\b20\d\d\b")
 ANY_HEADING_CLASS = re.compile(any_of("class_names", "any heading"))
-NEXT_STORY_NAME = re.compile(rf"(?<![a-z]){any_of('class_names', 'next story')}", re.I)
-BYLINE = re.compile(r"(?:^|[|·•] )[Bb]y:? [A-Z]")
-BYLINE_BLOCKS = 4  # of a headline and the lines below it
 LIST_HEADLINE = re.compile(rf"\b{any_of('headlines', 'list')}\b", re.I)
 
 
@@ -39,7 +37,7 @@ def find_next_headline(root: html.HtmlElement, heading: html.HtmlElement | None)
     twins = _find_twins(root, heading)
     if not 0 < len(twins) <= MAX_TWINS or LIST_HEADLINE.search(heading.text_content()):
         return None
-    if any(map(_may_head_item, twins)):
+    if 2 * sum(map(_may_head_item, twins)) > len(twins):  # one headline of several may begin with a number
         return None
     blocks = text_blocks(root)
     first_indexes = {block.node.element: index for index, block in reversed(list(enumerate(blocks)))}
@@ -47,9 +45,7 @@ def find_next_headline(root: html.HtmlElement, heading: html.HtmlElement | None)
     end = next((first_indexes[element] for element in twins[0].iter() if element in first_indexes), None)
     if start is None or end is None:
         return None
-    own, further = blocks[start:end], blocks[end : end + 1 + OPENING_BLOCKS]
-    if not _is_named_next_story(twins[0], heading) and not _repeats_template(twins[0], heading, further, own):
-        return None
+    own, further = blocks[start:end], blocks[end:]
     return twins[0] if _is_whole_story(own[1:], twins[0]) and _has_new_topic(further, own) else None
 
 
@@ -61,38 +57,6 @@ def _find_twins(root: html.HtmlElement, heading: html.HtmlElement) -> list[html.
     later = dropwhile(lambda other: other is not heading, root.iter("h1"))
     alike = (other for other in later if other.get("class", "").split()[:1] == style)
     return [other for other in alike if other.text_content().split() not in ([], headline)]
-
-
-def _list_own_boxes(heading: html.HtmlElement, other: html.HtmlElement) -> list[html.HtmlElement]:
-    """Return the elements around a heading that don't contain the other one, the innermost first."""
-    shared = set(other.iterancestors())
-    return list(takewhile(lambda box: box not in shared, heading.iterancestors()))
-
-
-def _is_named_next_story(twin: html.HtmlElement, heading: html.HtmlElement) -> bool:
-    """Return whether a later heading is in a box with a name such as "up-next"."""
-    names = (f"{box.get('class', '')} {box.get('id', '')}" for box in _list_own_boxes(twin, heading))
-    return any(map(NEXT_STORY_NAME.search, names))
-
-
-def _repeats_template(
-    twin: html.HtmlElement, heading: html.HtmlElement, further: Sequence[Block], own: Sequence[Block]
-) -> bool:
-    """Return whether both headings stand in boxes of the same kind, each with an <article> or a byline of its own."""
-    boxes, twin_boxes = _list_own_boxes(heading, twin), _list_own_boxes(twin, heading)
-    are_alike = all(_style(one) == _style(other) for one, other in zip(boxes, twin_boxes, strict=False))
-    if not (boxes and twin_boxes and are_alike):
-        return False
-    are_articles = all(any(box.tag == "article" for box in path) for path in (boxes, twin_boxes))
-    return are_articles or (_has_byline(own) and _has_byline(further))
-
-
-def _style(element: html.HtmlElement) -> tuple[str, list[str]]:
-    return str(element.tag), element.get("class", "").split()[:1]
-
-
-def _has_byline(blocks: Sequence[Block]) -> bool:
-    return any(BYLINE.search(block.text) and not ends_sentence(block.text) for block in blocks[1:BYLINE_BLOCKS])
 
 
 def _may_head_item(heading: html.HtmlElement) -> bool:
@@ -110,7 +74,7 @@ def _may_head_item(heading: html.HtmlElement) -> bool:
 
 def _is_whole_story(blocks: Sequence[Block], next_heading: html.HtmlElement) -> bool:
     """Return whether the text before a heading is a story that has ended, in a box which the heading is not part of."""
-    prose = [block for block in blocks if block.words >= MIN_PROSE_WORDS and block.link_density < 0.5]
+    prose = _list_prose(blocks)
     paragraphs = [block for block in prose if block.words >= MIN_PARAGRAPH_WORDS and ends_sentence(block.text)]
     if len(paragraphs) < MIN_OWN_PARAGRAPHS or prose[-1].text.endswith(":"):
         return False
@@ -119,8 +83,16 @@ def _is_whole_story(blocks: Sequence[Block], next_heading: html.HtmlElement) -> 
 
 def _has_new_topic(further: Sequence[Block], own: Sequence[Block]) -> bool:
     """Return whether a heading and the text below it are about something else, unlike a section of the same story."""
-    heading_stems, text_stems = _find_stems(further[:1]), _find_stems(further[1:])
-    return len((heading_stems & text_stems) - _find_stems(own)) >= MIN_NEW_WORDS
+    heading_stems = _find_stems(further[:1])
+    text_stems = _find_stems(_list_prose(further[1:])[:OPENING_PARAGRAPHS])
+    # A teaser below the story may announce the next one.
+    own_text = _list_prose([block for previous, block in pairwise(own) if not leads_to_story(previous)])
+    own_stems = _find_stems([own[0], *own_text[:OPENING_PARAGRAPHS]])
+    return len((heading_stems & text_stems) - own_stems) >= MIN_NEW_WORDS
+
+
+def _list_prose(blocks: Sequence[Block]) -> list[Block]:
+    return [block for block in blocks if block.words >= MIN_PROSE_WORDS and block.link_density < 0.5]
 
 
 def _find_stems(blocks: Sequence[Block]) -> set[str]:

@@ -1,9 +1,7 @@
 """A story ends where its page goes on with the next one, but a list or a live blog stays whole."""
 
 import pytest
-from lxml import html
 
-from aggregator.reading.body.next_story import find_next_headline
 from tests.support.pages import PARAGRAPHS, TITLE, extract_story
 
 OWN = "".join(f"<p>{paragraph}</p>" for paragraph in PARAGRAPHS[:3])
@@ -23,7 +21,7 @@ FURTHER_TEXT = [text for texts in FURTHER.values() for text in texts]
 
 
 def read_paragraphs(
-    heading="<h1 class='title wide'>{}</h1>", own=OWN, title=TITLE, further=FURTHER, style="title", box="up-next"
+    heading="<h1 class='title wide'>{}</h1>", own=OWN, title=TITLE, further=FURTHER, style="title", box="added"
 ):
     boxes = "".join(
         f"<div class='{box}'>{heading.format(headline)}<div class='prose'><p>{'</p><p>'.join(texts)}</p></div></div>"
@@ -66,30 +64,22 @@ def test_the_items_and_sections_of_a_story_stay(changes):
     assert set(FURTHER_TEXT) <= set(read_paragraphs(**changes))
 
 
-@pytest.mark.parametrize(
-    "heading",
-    [
-        "<h1 class='title'>{}</h1>",
-        "<time>12 minutes ago</time><h1 class='title'>{}</h1>",
-        "<h1 class='title'><span>1.</span>{}</h1>",
-    ],
-)
-def test_a_heading_alone_does_not_end_a_story(heading):
-    assert set(FURTHER_TEXT) <= set(read_paragraphs(heading, box="part"))
+def test_a_teaser_for_the_next_story_does_not_make_it_a_part_of_this_one():
+    headline, texts = next(iter(FURTHER.items()))
+    teaser = f"<aside><h2><a href='/bakery'>{headline}</a></h2><p>{texts[0]}</p></aside>"
+    assert read_paragraphs(own=OWN + teaser) == list(PARAGRAPHS[:3])
 
 
-@pytest.mark.parametrize(
-    ("tag", "byline", "is_next"), [("article", "", True), ("div", "<p>By Bo Lind</p>", True), ("div", "", False)]
-)
-def test_a_further_story_may_repeat_the_template_of_the_first(tag, byline, is_next):
-    stories = {TITLE: PARAGRAPHS[:3], **FURTHER}
-    root = html.fromstring(
-        "<main>"
-        + "".join(
-            f"<{tag} class='post'><h1 class='title'>{headline}</h1>{byline}<p>{'</p><p>'.join(texts)}</p></{tag}>"
-            for headline, texts in stories.items()
-        )
-        + "</main>"
-    )
-    first, second, _ = root.iter("h1")
-    assert find_next_headline(root, first) is (second if is_next else None)
+def test_one_of_several_next_headlines_may_begin_with_a_number():
+    further = FURTHER | {"5 gulls steal the lunch of Teo Brandt": PARAGRAPHS[3:]}
+    assert read_paragraphs(further=further) == list(PARAGRAPHS[:3])
+
+
+def test_a_longer_next_story_does_not_replace_a_short_one():
+    def make_post(box, headline, texts):
+        text = f"<article><section class='entry-content'><p>{'</p><p>'.join(texts)}</p></section></article>"
+        return f"<div class='{box}'><div class='picture'><h1 class='title'>{headline}</h1></div>{text}</div>"
+
+    posts = make_post("post first", TITLE, PARAGRAPHS[:2]) + make_post("post loaded", next(iter(FURTHER)), FURTHER_TEXT)
+    story = extract_story(f"<html lang='en'><title>{TITLE}</title><body>{posts}</body></html>")
+    assert story.body.split("\n\n") == list(PARAGRAPHS[:2])
