@@ -1,12 +1,14 @@
 """Tells a *brief* from a notice or a teaser, on a short page that doesn't declare a dated article."""
 
 import re
+from itertools import groupby
 from urllib.parse import unquote, urlsplit
 
 from lxml import html
 
-from aggregator.model import NOT_OF_THE_PAGE
+from aggregator.model import NOT_OF_THE_PAGE, Story
 from aggregator.people.spelling.fold import fold
+from aggregator.reading.byline.name_kinds import WORD, has_given_name, is_common_words, is_organisation
 from aggregator.reading.dates.datelines import SIDEBAR_CONFIDENCE
 from aggregator.reading.jsonld import plain_text
 from aggregator.reading.kind.features import MARKERS, non_story_markers
@@ -14,7 +16,8 @@ from aggregator.reading.language import stem_words, uncommon_words
 from aggregator.reading.markup.blocks import UNSPACED_LETTER, count_words, text_blocks
 from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Reading
-from aggregator.reading.titles import find_headline
+from aggregator.reading.titles import find_headline, site_names
+from aggregator.text.printable import comparison_key
 
 # A link such as "Read on" may follow the ellipsis.
 ELLIPSIS_AT_END = re.compile(r"(?:\. ?\. ?\.|…)\W{0,5}(?:(?:\w++[ »›→>\]]{0,3}){0,3}|(?:Read|Continue)\b.{0,200})$")
@@ -32,6 +35,7 @@ REST_OF_STORY = re.compile(
 FIRST_PERSON = re.compile(r"\b(?:we|our)\b", re.I)
 QUOTATION = re.compile(r"""["“][^"“”]{0,500}["”]|(?<!\S)['‘].{0,500}?['’](?!\w)""")
 FULL_NAME = re.compile(r"\b[A-Z][a-z]+ [A-Z][a-z]")
+WORD_OR_MARK = re.compile(r"\w+|[^\w\s]")
 ID_PARAMETER = re.compile(r"=\d+(?:&|$)")
 FILE_SUFFIX = re.compile(r"\.\w{2,5}$")
 MIN_HEADLINE_WORDS = 3  # "About us" is no headline
@@ -51,11 +55,12 @@ def find_doubt(reading: Reading, text: str) -> str:
         return "its text ends in an ellipsis"
     if entry and count_words(" ".join(text.split())) < count_words(plain_text(entry.summary)):
         return "its text is shorter than its summary in the feed"
-    shared_stems = _stems(story.title, story.language) & _stems(text, story.language)
-    if not shared_stems or UNSPACED_LETTER.search(story.title):  # without spaces, there are no words to compare
+    if not shares_headline_word(story, text) or UNSPACED_LETTER.search(
+        story.title
+    ):  # without spaces, there are no words to compare
         return "its text may be unrelated to its headline"
     may_keep_other_url = is_unlisted_post(reading) and not _speaks_of_itself(story.title, text)
-    if not may_keep_other_url and _is_unrelated_to_url(reading, text):
+    if not may_keep_other_url and _is_unrelated_to_url(reading, text) and not is_about_somebody(reading):
         return "it has no word in common with its address"
     if _may_be_about_the_site(reading):
         return "it has no date and may be about the site"
@@ -68,6 +73,31 @@ def is_unlisted_post(reading: Reading) -> bool:
     Removing the teasers has made such a page short, and that alone must not lose its news.
     """
     return reading.had_teasers and reading.page.headline is None
+
+
+def shares_headline_word(story: Story, text: str) -> bool:
+    """Whether a text has an uncommon word of the story's headline, in any form."""
+    return not _stems(story.title, story.language).isdisjoint(_stems(text, story.language))
+
+
+def is_about_somebody(reading: Reading) -> bool:
+    """Whether the headline and the text name the same person. A site's notice names nobody but the site."""
+    story, sites = reading.story, site_names(reading)
+    title_words = set(WORD.findall(story.title.casefold()))
+    for name in _list_capitalised_phrases(story.body):
+        if any(comparison_key(name) in site for site in sites) or is_organisation(name):
+            continue
+        # In English, a capital and a word that no dictionary has make a name. German gives every noun a capital.
+        is_name = has_given_name(name) or (story.language == "en" and not is_common_words(name))
+        if is_name and not title_words.isdisjoint(WORD.findall(name.casefold())):
+            return True
+    return False
+
+
+def _list_capitalised_phrases(text: str) -> list[str]:
+    """Return each run of words that begin with a capital, but are not all capitals."""
+    runs = groupby(WORD_OR_MARK.findall(text), str.istitle)
+    return [" ".join(words) for is_capitalised, words in runs if is_capitalised]
 
 
 def _speaks_of_itself(title: str, text: str) -> bool:

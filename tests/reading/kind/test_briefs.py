@@ -17,6 +17,8 @@ from tests.support.pages import FETCHED, PARAGRAPHS, TITLE, URL, make_article, m
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 BRIEF = "Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening."
+NOTICE_TITLE = "Glitter Post is down for maintenance"
+NOTICE = "Glitter Post is undergoing scheduled maintenance, and will be back online within the hour or soon after."
 FULL = " ".join(PARAGRAPHS[:2])
 OTHER_WORDS_URL = "https://lantern.example/news/tower-of-the-week/"
 NOT_FREE = '<script type="application/ld+json">{"@type": "WebPage", "isAccessibleForFree": false}</script>'
@@ -121,7 +123,13 @@ def test_a_request_to_subscribe_outside_the_post_makes_it_no_teaser():
 @pytest.mark.parametrize("slug", ["teo-brandt-paints/", "teo_brandt_paints_4711.html"])
 def test_a_page_without_a_word_of_its_address_is_no_brief(slug):
     with pytest.raises(NoText, match="no word in common with its address"):
-        read(url=f"https://lantern.example/news/{slug}", listed=FETCHED)
+        read(NOTICE, title=NOTICE_TITLE, url=f"https://lantern.example/news/{slug}", listed=FETCHED)
+
+
+@pytest.mark.parametrize("name", ["Mira Solano", "Singer Zuleyka"])
+def test_a_brief_about_somebody_may_have_any_address(name):
+    text, title = (line.replace("Mira Solano", name) for line in (BRIEF, TITLE))
+    assert read(text, title=title, url="https://lantern.example/blog/blog-post-title-one-x7k2p").body == text
 
 
 def test_a_brief_with_a_date_of_its_own_may_have_an_address_in_other_words():
@@ -130,7 +138,8 @@ def test_a_brief_with_a_date_of_its_own_may_have_an_address_in_other_words():
 
 
 def test_the_date_in_a_masthead_is_not_that_of_a_brief():
-    markup = make_article(f"<p>{BRIEF}</p>").replace("</nav>", "<span class='date'>November 23, 2026</span></nav>")
+    markup = make_article(f"<p>{NOTICE}</p>").replace(TITLE, NOTICE_TITLE)
+    markup = markup.replace("</nav>", "<span class='date'>November 23, 2026</span></nav>")
     with pytest.raises(NoText, match="no word in common with its address"):
         ReadPipeline.of(Config.load()).read(make_page(markup, OTHER_WORDS_URL))
 
@@ -193,3 +202,16 @@ def test_a_consent_wall_is_still_one(text, banner):
 def test_a_short_text_beside_a_cookie_banner_replaces_no_full_text():
     story = reduce(merge_story, [read(FULL, DECLARED), read(extra=DECLARED + BANNER, hour=1)], None)
     assert (story.body, story.edits) == (FULL, ())
+
+
+TEASING_ENTRY = Headline("Guess which famous star sleeps near water nowadays")
+SPIDERS_DATE = {"published": "2026-11-23T09:00:00+00:00", "published_source": "spider"}
+
+
+def test_a_page_that_only_its_spider_dates_may_have_a_teasing_headline_in_its_feed():
+    assert read(FULL, headline=TEASING_ENTRY, spider_values=SPIDERS_DATE).body == FULL
+
+
+def test_a_spiders_date_makes_no_story_of_a_notice():
+    notice = f"{NOTICE} " * 3
+    assert read(notice, title=NOTICE_TITLE, headline=TEASING_ENTRY, spider_values=SPIDERS_DATE).kind == HEADLINE
