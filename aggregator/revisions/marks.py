@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import Literal, get_args
 
-from aggregator.model import HEADLINE, NoticeKind, Story
+from aggregator.model import HEADLINE, Notice, NoticeKind, Story
 
 Mark = Literal["removed", "retracted", "corrected", "silent", "headline"]
 MARKS: tuple[Mark, ...] = get_args(Mark)
@@ -36,3 +36,9 @@ def first_notice(story: Story, kinds: Iterable[NoticeKind]) -> tuple[datetime, s
             if notice.kind in notice_kinds:
                 return fetch.at, notice.text
     return None
+
+
+def remove_notices(body: str, notices: Iterable[Notice]) -> str:
+    """Return a body without the paragraphs that are these notices. The text of a long notice is only its start."""
+    starts = tuple(notice.text for notice in notices)
+    return "\n\n".join(paragraph for paragraph in body.split("\n\n") if not paragraph.startswith(starts))
