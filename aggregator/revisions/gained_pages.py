@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from aggregator.model import Fetch, Revision
 from aggregator.revisions.copies import is_copy
+from aggregator.revisions.marks import remove_notices
 
 MAX_PAGER_CHARS = 40
 
@@ -31,8 +32,13 @@ def loses_pages(previous: Fetch, fetch: Fetch) -> bool:
 
 
 def only_loses_pages(previous: Fetch, fetch: Fetch, texts: Mapping[str, Revision]) -> bool:
-    """Return whether a fetch `loses_pages`, and has only the start of the previous text."""
-    return loses_pages(previous, fetch) and _is_start(texts.get(fetch.text_hash), texts.get(previous.text_hash))
+    """Return whether a fetch `loses_pages`, and has only the start of the previous text, apart from notices."""
+    part, whole = texts.get(fetch.text_hash), texts.get(previous.text_hash)
+    if not loses_pages(previous, fetch) or part is None or whole is None:
+        return False
+    new_notices = set(fetch.notices).difference(previous.notices)
+    start = remove_notices(part.body, new_notices)
+    return start != "" and _is_start(replace(part, body=start), whole)
 
 
 def without_losses(fetches: Iterable[Fetch]) -> list[Fetch]:

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import reduce
 
-from aggregator.model import Fetch
+from aggregator.model import Fetch, Notice
 from aggregator.revisions.merge import merge_story
 from tests.support.paged_story import TITLE, make_paragraphs
 from tests.support.stories import make_story
@@ -34,6 +34,16 @@ def test_cut_rechecks_replace_nothing_in_any_order_of_the_fetches(rng):
     for _ in range(100):
         story = reduce(merge_story, rng.sample(fetches * 2, 6), None)
         assert (story.body, story.revision, story.edits) == (fetches[0].body, 1, ())
+
+
+def test_a_cut_recheck_adds_its_notice_to_the_whole_text_in_any_order_of_the_fetches(rng):
+    notice = Notice("correction", "Correction: The ferry carried cars, and not trains.")
+    whole, cut = fetch(0, [1, 2]), fetch(1, [1], is_cut=True)
+    cut = replace(cut, body=f"{cut.body}\n\n{notice.text}", notices=(notice,))
+    for _ in range(20):
+        story = reduce(merge_story, rng.sample([whole, cut] * 2, 4), None)
+        assert (story.body, story.notices, story.edits) == (whole.body, (notice,), ())
+        assert merge_story(story, story) == story
 
 
 def test_a_cut_recheck_does_not_hide_a_page_that_the_outlet_adds_later():

@@ -8,6 +8,8 @@ import pytest
 from aggregator.cli.terminal.progress import site_lines
 from aggregator.index import open_index
 from aggregator.index.pagelog import story_at
+from aggregator.revisions.marks import story_marks
+from aggregator.revisions.merge import all_revisions
 from aggregator.spiders.discovery.pagination import MAX_PAGES
 from settings import ITEM_PIPELINES
 from tests.support.mock_site import MockResponse
@@ -131,3 +133,34 @@ def test_linked_headlines_are_teasers_if_only_the_last_page_has_them(runner, sit
     result = crawl(runner, site)
     assert (make_paragraphs(count)[1] in get_story(runner, site).body) == is_list_story
     assert any("only teasers" in warning for warning in result.warnings) != is_list_story
+
+
+CORRECTION = "Correction: An earlier version of this story said that the ferry had carried trains."
+
+
+@pytest.mark.parametrize("is_rewritten", [False, True])
+def test_a_correction_is_noticed_while_the_next_page_fails(runner, site, is_rewritten):
+    _, second = serve(site, "?page={}", 2)
+    crawl(runner, site)
+    texts = [*make_paragraphs(7 if is_rewritten else 1), CORRECTION]
+    site.put(PATH, make_html(texts, second), has_validators=False)
+    site.responses[second] = MockResponse(b"", 503)
+    crawl(runner, site, hours=73)  # the last recheck
+    story = get_story(runner, site)
+    assert list(story_marks(story)) == ["corrected"]
+    assert body_of(1, 2) in [text.body for text in all_revisions(story)]
+
+    site.put(second, make_html(make_paragraphs(2)), has_validators=False)
+    crawl(runner, site, hours=145)
+    story = get_story(runner, site)
+    assert story.body == "\n\n".join([*texts, body_of(2)])
+    assert list(story_marks(story)) == ["corrected"]
+
+
+def test_a_change_without_a_correction_waits_for_the_next_page(runner, site):
+    _, second = serve(site, "?page={}", 2)
+    crawl(runner, site)
+    site.put(PATH, make_html([*make_paragraphs(7), "Update: She has moved in."], second), has_validators=False)
+    site.responses[second] = MockResponse(b"", 503)
+    crawl(runner, site, hours=2)
+    assert get_story(runner, site).body == body_of(1, 2)

@@ -126,7 +126,8 @@ class PageOutcomes:
             return None
         page, missing_part_reason = merged.page, merged.failure
         is_new_history = record.is_history and not record.failures  # at the second attempt, a part is stored
-        if is_temporary(missing_part_reason) and (record.story or is_new_history):  # wait for the whole story
+        waits_for_whole_story = is_temporary(missing_part_reason) and (record.story or is_new_history)
+        if waits_for_whole_story and not await self.paged_stories.has_new_correction(page, record):
             return await self._record_failure(record, missing_part_reason)
         self.paged_stories.report_if_cut(merged)
         item = self._build_item(page, record)

@@ -59,6 +59,19 @@ class PagedStories:
             return None
         return None if merged.failure == Stopped.reason else merged  # the page stays due
 
+    async def has_new_correction(self, page: Page, record: PageRecord) -> bool:
+        """Return whether a page has a correction or a retraction that its stored story lacks."""
+        part = await read_part(self._run.pool.read, page) if record.story else None
+        corrections = {notice for notice in part.notices if notice.kind != "update"} if part else set()
+        if not corrections or not record.story:
+            return False
+        try:
+            (story,) = await asyncio.to_thread(self._run.index.get, [record.story])
+        except IndexUnavailable as error:
+            self._run.stop(error)
+            return False
+        return story is not None and not corrections.issubset(story.notices)
+
     def report_if_cut(self, merged: MergedPage) -> None:
         """Count and log a story that lacks some of its pages."""
         if merged.problem:
