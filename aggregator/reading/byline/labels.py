@@ -22,7 +22,10 @@ AUTHOR_LABEL = re.compile(
     ) \s* [:：|]? \s*""",
     re.IGNORECASE | re.VERBOSE,
 )
-AS_TOLD_TO = re.compile(r".*\bas told to\s+(?=[^\W\d_])", re.IGNORECASE | re.DOTALL)  # the author follows
+AS_TOLD_TO = re.compile(r"(?:.*\bas |\W*)told to\b\s*", re.IGNORECASE | re.DOTALL)  # the author follows
+OTHER_WORK = re.compile(rf"\b{any_of('bylines', 'other work patterns')}(?: by|:)\s", re.IGNORECASE)
+WRITING = re.compile(rf"\b{any_of('bylines', 'writing patterns')}(?: by|:)\s", re.IGNORECASE)
+CREDIT_BEFORE_WRITER = re.compile(rf"^\W*{OTHER_WORK.pattern}.*?(?={WRITING.pattern})", re.IGNORECASE | re.DOTALL)
 PART_SEPARATOR = re.compile(r"(\s*[|•●—–;\n\t]\s*|\s[·/-]\s)")
 LABEL_END = re.compile(r"(?:\b(?:by|von|par|por|door|av|af|di)|[:：])$", re.IGNORECASE)
 ROLE_WITH_COLON = re.compile(r"[^\W\d_]{3,}\s?[:：]")
@@ -59,9 +62,11 @@ def strip_labels(line: str) -> tuple[str, bool]:
     Separate statements are joined by "|", and the items of a list by ";".
     """
     line = _remove_noise(line)
-    has_label = "told to" in line.lower()
-    if has_label:
-        line = AS_TOLD_TO.sub("", line)
+    told_to = AS_TOLD_TO.match(line) if "told to" in line.lower() else None
+    has_label = told_to is not None
+    if told_to:
+        line = line[told_to.end() :]
+    line = CREDIT_BEFORE_WRITER.sub("", line)
     if "," in line:
         line = COMMA_BEFORE_SUFFIX.sub(" ", line)
     line = OUTLET_BEFORE_COAUTHOR.sub(lambda outlet: "" if has_given_name(outlet["next"]) else outlet[0], line)
