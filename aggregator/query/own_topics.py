@@ -61,7 +61,8 @@ def _bind(node: Node, owners: _Owners) -> Node:
         case Weighted(part) | Constant(part) | Preferring(part):
             return replace(node, part=_bind(part, owners))
         case Exact("happening", kind) if owners.ids and owners.exceptions:
-            is_theirs = any_of(Exact("party", f"{id}:{kind}") for id in sorted(owners.ids))
+            parties = any_of(Exact("party", f"{id}:{kind}") for id in sorted(owners.ids))
+            is_theirs = Constant(parties, 0)  # kept apart, so that a server gets one clause for a whole roster
             is_excepted = _NOTHING if _NOTHING in owners.exceptions else all_of(*owners.exceptions)
             return And((node, Constant(Or((is_theirs, is_excepted)), 0)))
         case Everything() | Words() | Phrase() | Prefix() | Fuzzy() | Exact() | Between() | Salient():
