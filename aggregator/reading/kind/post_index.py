@@ -54,11 +54,18 @@ def _find_teasers(reading: Reading) -> list[html.HtmlElement]:
 
 
 def _leads_to_post(box: html.HtmlElement, heading: html.HtmlElement, page_url: str) -> bool:
-    """Whether a link in a box has its heading as text or label, and leads to another page of the site."""
+    """Whether a link in a box leads to another page of the site, and stands for the whole box.
+
+    It has the heading as its text or label, or it is empty, because a style sheet stretches it over the box.
+    """
     headline = comparison_key(heading.text_content())
     page = urlsplit(page_url)
     for link in box.iter("a"):
+        target = urlsplit(join_url(page_url, link.get("href", "")) or page_url)
+        is_other_page = target.netloc == page.netloc and target.path != page.path
         if headline and headline in comparison_key(f"{link.text_content()} {link.get('aria-label', '')}"):
-            target = urlsplit(join_url(page_url, link.get("href", "")) or page_url)
-            return target.netloc == page.netloc and target.path != page.path
+            return is_other_page
+        is_empty = not len(link) and not link.text_content().strip()
+        if is_empty and is_other_page and not target.query:  # an empty link with a query is a button for sharing
+            return True
     return False
