@@ -7,7 +7,8 @@ from urllib.parse import quote
 
 from fastapi import APIRouter, Query, Response
 
-from aggregator.model import EVIDENCE_HEADINGS, to_dict
+from aggregator.model import to_dict
+from aggregator.ranking.caveats import Caveats
 from aggregator.service.context import AppContext
 from aggregator.text import jsonlines
 from aggregator.text.spreadsheet import XLSX_MEDIA_TYPE, build_workbook, escape_formula, format_csv_row
@@ -27,7 +28,7 @@ MEDIA_TYPES: dict[ExportFormat, str] = {
 }
 COLUMNS = (
     *("title", "outlet", "published", "url", "authors", "people", "language", "excerpt", "event"),
-    *("label", "sentence"),
+    *("label", "sentence", "marks"),
 )
 
 
@@ -39,7 +40,7 @@ def export_search(form: ExportFormat, params: Annotated[SearchParams, Query()], 
     if form == "jsonl":
         body = "".join(f"{jsonlines.dump(to_dict(story))}\n" for story in stories).encode()
     else:
-        rows = [COLUMNS, *((*_row(story, context), *_label_cells(story, form)) for story in stories)]
+        rows = [COLUMNS, *(_row(story, context) for story in stories)]
         body = build_workbook(rows)[0] if form == "xlsx" else _to_csv(rows)
     filename = quote(f"{params.q[:60].strip() or 'stories'}.{form}")
     headers = {"Content-Disposition": f"attachment; filename=\"stories.{form}\"; filename*=UTF-8''{filename}"}
@@ -58,14 +59,10 @@ def _row(story: StorySummary, context: AppContext) -> tuple[str | date, ...]:
         story.language or "",
         " ".join(excerpt.text for excerpt in story.excerpts),
         story.cluster or "",
+        story.shown_heading or "",
+        (story.sentence or "") if story.shown_heading else "",
+        "; ".join(Caveats(story.marks).warnings),
     )
-
-
-def _label_cells(story: StorySummary, form: ExportFormat) -> tuple[str, str]:
-    """People read a workbook, so it has the labels of the pages. Programs read CSV, which has the stored ones."""
-    if form == "xlsx":
-        return (story.shown_heading, story.sentence or "") if story.shown_heading else ("", "")
-    return EVIDENCE_HEADINGS[story.label] if story.label else "", story.sentence or ""
 
 
 def _local_time(story: StorySummary, context: AppContext) -> date | None:

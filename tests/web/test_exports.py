@@ -7,8 +7,10 @@ import pytest
 from openpyxl import load_workbook
 from starlette.testclient import TestClient
 
+from aggregator.index import Index
 from aggregator.web.exports import _to_csv
-from tests.support.web import END_OF_BODY
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.web import END_OF_BODY, make_app, make_client
 
 PATH = "/search.{}?q=bakery"
 
@@ -45,3 +47,13 @@ def test_the_number_of_exported_stories_is_limited(client: TestClient, monkeypat
 
 def test_a_cell_with_a_semicolon_is_quoted() -> None:
     assert _to_csv([["Ada Quill; Bo Reed", "Quay"]]).decode("utf-8-sig") == '"Ada Quill; Bo Reed",Quay\r\n'
+
+
+def test_the_last_column_says_that_a_story_was_withdrawn(index: Index) -> None:
+    index.load([make_full_story(removed=NOON)])
+    index.refresh()
+    client = make_client(make_app(index))
+    table = csv.reader(io.StringIO(client.get(PATH.format("csv")).text))
+    sheet = load_workbook(io.BytesIO(client.get(PATH.format("xlsx")).content)).worksheets[0]
+    for rows in (table, sheet.values):
+        assert [row[-1] for row in rows] == ["marks", "removed by its outlet"]

@@ -183,9 +183,9 @@ def test_an_unreliable_label_is_on_no_page_but_programs_and_filters_keep_it(inde
         page = get_page(client, path)
         assert (len(page.cssselect("article")), list_quotations(page)) == (1, []), path
     assert "On the record" not in client.get("/feeds/search.atom").text
-    assert "On the record" in client.get("/search.csv").text
+    assert "On the record" not in client.get("/search.csv").text
     sheet = load_workbook(io.BytesIO(client.get("/search.xlsx").content)).worksheets[0]
-    assert not any(cell.value for cell in sheet[2][-2:])
+    assert not any(cell.value for cell in sheet[2][-3:])
 
 
 def test_a_denial_far_down_is_quoted_under_a_plain_heading(index: Index) -> None:
