@@ -8,15 +8,15 @@ from aggregator.errors import UnknownWatch
 from aggregator.index import Index
 from aggregator.store import change_log
 from aggregator.store.entries import update_entry
-from aggregator.watch.store import get_watch, list_watches, update_watch
+from aggregator.watch.store import get_watch, list_watches, replace_feed_secret, update_watch
 from aggregator.watch.watch import Watch
 
 
 @dataclass(frozen=True, slots=True)
 class RevokedWatches:
-    """paused: the watches of a revoked key. recipients: the channels that it added to other watches.
+    """paused: the watches of a revoked key, whose feeds have new addresses.
 
-    feeds: the watches with a feed whose address it could see.
+    recipients: the channels that it added to other watches. feeds: the other watches with a feed that it could see.
     """
 
     paused: tuple[Watch, ...]
@@ -45,12 +45,17 @@ def log_watch_change(index: Index, now: datetime, by: str, verb: str, watch: Wat
 
 
 def revoke_watches(index: Index, key_name: str) -> RevokedWatches:
-    """Pause the watches of a key. A later key with its name inherits neither them nor their entries in the log."""
+    """Pause the watches of a key, and replace the addresses of their feeds.
+
+    A later key with its name inherits neither the watches nor their entries in the log.
+    """
     former_owner = f"{key_name} (revoked)"  # no key can have this name
-    feeds = tuple(watch for watch in list_visible_watches(index, key_name) if "feed" in watch.channels)
+    of_others = (watch for watch in list_visible_watches(index, key_name) if watch.owner != key_name)
+    feeds = tuple(watch for watch in of_others if "feed" in watch.channels)
     paused, recipients = [], []
     for watch in list_watches(index):
         if watch.owner == key_name:
+            replace_feed_secret(index, watch.name)  # also without a feed, which would come back at its old address
             paused.append(update_watch(index, watch.name, lambda own: replace(own, owner=former_owner, is_paused=True)))
         else:
             recipients += [(watch, to) for to in watch.parsed_channels if watch.added_by.get(to.text) == key_name]

@@ -34,6 +34,11 @@ class FormUser:
     def open(self, path: str) -> html.HtmlElement:
         return _parse(self.client.get(path, follow_redirects=True), 200)
 
+    def change_lists(self, **changes: str) -> int:
+        """Post changes to the reader's lists with the token that the user's pages have, and return the status."""
+        tokens = self.open("/words").xpath("//input[@name='csrf_token']/@value")
+        return int(self.client.post("/reader", data={**changes, "csrf_token": tokens[:1]}).status_code)
+
     def press(self, page: html.HtmlElement, label: str, status: int = 200, **fields: Any) -> html.HtmlElement:
         """Submit the form of the button whose text starts with the label, with some fields changed."""
         button = next(button for button in page.cssselect("button") if get_text(button).startswith(label))

@@ -70,8 +70,8 @@ def list_api_keys(output_format: ListFormat = "table") -> None:
 def revoke(name: KeyName) -> None:
     """Revoke an API key, with immediate effect.
 
-    The watches that the key's user created in the browser are paused. The command lists the recipients whom that user
-    added to other watches.
+    The key's lists are deleted. The watches that its user created in the browser are paused, and their feeds get new
+    addresses. The command lists the recipients whom that user added to other watches.
 
     Examples:
 
@@ -82,6 +82,8 @@ def revoke(name: KeyName) -> None:
     print_message(f"the key {name} is revoked")
     for watch in watches.paused:
         print_message(f"paused its watch {watch.name} ({watch.label})")
+        if "feed" in watch.channels:
+            print_message(f"the feed of {watch.name} has a new address, and the old one no longer works")
     if watches.paused:
         print_message("to keep a watch, run `aggregator watch change NAME --owner KEY`, and resume it")
     for watch, channel in watches.recipients:

@@ -10,11 +10,10 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import RedirectResponse
 
 from aggregator.service.context import AppContext
-from aggregator.watch.drafts import unused_clips
 from aggregator.web.manage.layout import render_private_page
-from aggregator.web.readers import CookieReader, ReaderToken, clip_events, key_token, take_over_lists, update_lists
+from aggregator.web.readers import ReaderToken, take_over_lists
 from aggregator.web.requests import sessions
-from aggregator.web.requests.dependencies import CurrentContext, digest_service
+from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.requests.forms import AnySession, Form, OptionalSession
 from aggregator.web.requests.origin import is_https, require_same_origin
 from aggregator.web.requests.rate import TokenBuckets, client_key
@@ -40,10 +39,8 @@ def sign_in_page(
 
 
 @router.post("/sign-in", dependencies=[Depends(require_same_origin)])
-def sign_in(
-    request: Request, context: CurrentContext, form: Form, reader: CookieReader, cookie: ReaderToken = ""
-) -> Response:
-    """Start a session, and go to the page that needed one. What an editor has clipped goes into the next digest."""
+def sign_in(request: Request, context: CurrentContext, form: Form, cookie: ReaderToken = "") -> Response:
+    """Start a session, and go to the page that needed one."""
     target, client, now = form["next"], client_key(request.scope), context.now().now
     attempts: TokenBuckets = request.app.state.sign_in_rate
     if wait_s := ceil(attempts.wait_s(client)):
@@ -59,11 +56,7 @@ def sign_in(
         return render_private_page("sign_in", context, None, 403, target=target, errors=[error])
     attempts.refund(client)
     sessions.end_session(context.index, request.cookies.get(sessions.COOKIE, ""))
-    clips = reader.clips if "review" in session.key.may else ()
     take_over_lists(context, cookie, session)
-    if clips and (unused := unused_clips(digest_service(context), clips)):
-        clip_events(context, session, unused)
-        update_lists(context, key_token(session), [("clips", "+", event) for event in unused])
     response = RedirectResponse(_first_page(session, target), 303)
     response.set_cookie(
         sessions.COOKIE,

@@ -12,6 +12,7 @@ from typing import Literal, get_args
 from aggregator.errors import BadInput
 from aggregator.index import Index, StoreEntry
 from aggregator.watch.sharing import RevokedWatches, revoke_watches
+from aggregator.web.requests.list_owners import delete_key_lists
 
 Scope = Literal["review", "watch"]
 SCOPES: tuple[Scope, ...] = get_args(Scope)
@@ -52,6 +53,7 @@ def add(index: Index, name: str, may: Collection[str], today: date) -> str:
         is None
     ):
         raise BadInput(f"there is a key {name!r} already; choose another name, or revoke that one first")
+    delete_key_lists(index, name)  # earlier releases kept those of a revoked key
     return token
 
 
@@ -61,9 +63,10 @@ def list_keys(index: Index) -> tuple[ApiKey, ...]:
 
 
 def revoke(index: Index, name: str) -> RevokedWatches:
-    """Delete a key and pause its watches. Raises BadInput if there is none with this name."""
+    """Delete a key with its lists, and pause its watches. Raises BadInput if there is none with this name."""
     while (entry := index.get_entry(KIND, name)) is not None:
         if index.delete_entry(KIND, name, entry.version):
+            delete_key_lists(index, name)
             return revoke_watches(index, name)
     raise BadInput(f"there is no key {name[:80]!r}; see `aggregator keys list`")
 

@@ -14,6 +14,9 @@ from aggregator.web.requests.dependencies import CurrentContext, limit_key_rate
 from aggregator.web.requests.origin import require_same_origin
 from aggregator.web.requests.sessions import Session
 
+CSRF_FIELD = "csrf_token"
+_NOT_SIGNED_IN = "You are not signed in, so nothing was changed. Sign in and try again"
+
 
 @dataclass(frozen=True, slots=True)
 class SubmittedForm:
@@ -42,6 +45,17 @@ def _load_session(request: Request, context: CurrentContext) -> Session | None:
 OptionalSession = Annotated[Session | None, Depends(_load_session)]
 
 
+def require_own_form(session: OptionalSession, form: Form) -> None:
+    """A dependency that raises HTTPException 403 unless a form was shown to the one who sends it.
+
+    A form of a session has that session's token, and a visitor's form has none.
+    """
+    if session is None and form[CSRF_FIELD]:
+        raise HTTPException(403, _NOT_SIGNED_IN)
+    if session and not hmac.compare_digest(form[CSRF_FIELD].encode(), session.csrf_token.encode()):
+        raise HTTPException(403, "This form is from another session. Reload its page and try again")
+
+
 class RequireSession:
     """A dependency that returns the request's session, and protects a POST against other sites.
 
@@ -59,13 +73,12 @@ class RequireSession:
             target = f"{request.url.path}?{request.url.query}".removesuffix("?")
             raise HTTPException(303, "Sign in first", {"Location": f"/sign-in?{urlencode({'next': target})}"})
         if session is None:
-            raise HTTPException(403, "You are not signed in, so nothing was changed. Sign in and try again")
+            raise HTTPException(403, _NOT_SIGNED_IN)
         if not is_allowed:
             raise HTTPException(403, f"This needs a key with the permission {self._scope!r}. Sign in with another key")
         if is_write:
             require_same_origin(request, context)
-            if not hmac.compare_digest(form["csrf_token"].encode(), session.csrf_token.encode()):
-                raise HTTPException(403, "This form is from another session. Reload its page and try again")
+            require_own_form(session, form)
             limit_key_rate(request, session.key)
         return session
 

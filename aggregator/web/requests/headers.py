@@ -5,7 +5,10 @@ from hashlib import blake2b
 from typing import Any
 
 from starlette.datastructures import Headers, MutableHeaders
+from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from aggregator.web.requests import sessions
 
 POLICY = (
     "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self'; form-action 'self'; "
@@ -50,6 +53,8 @@ class ETagMiddleware:
         response = _BufferedResponse()
         await self._app({**scope, "method": "GET"}, receive, response.send)
         start, body = response.start, b"".join(response.chunks)
+        if sessions.COOKIE in HTTPConnection(scope).cookies:  # or "Back" would show the page after signing out
+            MutableHeaders(scope=start).setdefault("Cache-Control", "no-store")
         if start["status"] == 200:
             request_headers, headers = Headers(scope=scope), MutableHeaders(scope=start)
             headers["ETag"] = f'W/"{blake2b(body, digest_size=12).hexdigest()}"'  # weak, as the body may be compressed

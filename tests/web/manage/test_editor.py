@@ -88,7 +88,7 @@ def test_a_draft_that_has_changed_or_failed_to_send_stays_open(
 
 def test_only_the_clips_of_an_editor_are_in_the_draft(user: FormUser) -> None:
     def clip(change: str) -> None:
-        assert user.client.post("/reader", data={"clips": change}).status_code == 303
+        assert user.change_lists(clips=change) == 303
 
     attic, cellar = make_outlet_story("attic"), make_outlet_story("cellar", NOON - 30 * DAY)
     add_stories(user.index, [cellar])
@@ -98,9 +98,8 @@ def test_only_the_clips_of_an_editor_are_in_the_draft(user: FormUser) -> None:
     clip(f"+{attic.id}")
     assert user.index.list_entries("draft") == ()
     user.sign_in("review")
-    assert list_lead_outlets(user.open(DRAFT_PATH))[3:] == [
-        "attic"
-    ]  # the other clip is too old to be meant for this issue
+    assert user.index.list_entries("draft") == ()
+    clip(f"+{attic.id}")
     clip(f"+{cellar.id}")
     clip(f"-{attic.id}")
     assert list_lead_outlets(user.open(DRAFT_PATH))[3:] == ["cellar"]

@@ -112,9 +112,10 @@ def test_every_page_links_the_pages_that_the_key_allows(user: FormUser, path: st
     assert list_tool_links(user, path) == []
 
 
-def test_a_page_with_a_session_is_not_stored_by_shared_caches(user: FormUser) -> None:
+def test_a_page_with_a_session_is_not_stored_even_by_the_browser(user: FormUser) -> None:
     user.sign_in()
-    assert user.client.get("/").headers["cache-control"] == "private, no-cache"
+    for path in ("/", "/stories/none"):
+        assert user.client.get(path).headers["cache-control"] == "no-store"
 
 
 @pytest.mark.parametrize(
