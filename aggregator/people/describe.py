@@ -17,9 +17,13 @@ def describe_person(entry: Entry, today: date | None = None) -> str:
 
     Minors and private people get only their name, as in `get_facts`.
     """
-    person = entry.person
     if not is_entry_listed(entry, today or datetime.now(UTC).date()):
-        return person.name
+        return entry.person.name
+    return describe_facts(entry.person)
+
+
+def describe_facts(person: Person) -> str:
+    """Like `describe_person`, for facts that may be shown."""
     occupation = next((word for word in person.occupations if word != OTHER_OCCUPATION), "")
     details = [f"the {_NOUNS.get(occupation, occupation)}"] if occupation else []
     if person.born and occupation != BAND:

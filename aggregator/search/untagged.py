@@ -47,8 +47,7 @@ def list_distinct_names(gazetteer: Gazetteer, person_id: str) -> tuple[str, ...]
     person = gazetteer.person(person_id)
     parts = key(person.name).split()
     entry = gazetteer.entries.get(person.id) or gazetteer.retired[person.id]
-    dependent = {alias.text for alias in entry.aliases if alias.needs == {IN_STORY}}
-    aliases = [alias for alias in person.aliases if key(alias) not in parts and alias not in dependent]
+    aliases = [alias.text for alias in entry.aliases[1:] if key(alias.text) not in parts and alias.needs != {IN_STORY}]
     names = [name for name in (person.name, *aliases) if not is_plain_english(name)]
     names += [other for name in names for other in list_other_spellings(name)]
     return tuple(dict.fromkeys(names))[:MAX_NAMES]

@@ -9,7 +9,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from aggregator.errors import AggregatorError
 from aggregator.operations.metrics import CONTENT_TYPE, MetricsExporter, ProcessMetrics
-from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.requests.dependencies import WholeContext
 
 API = "/api/v1"
 UNMATCHED_ROUTE = "other"  # the metric label of requests that match no route
@@ -29,7 +29,7 @@ async def check_liveness() -> Response:
 
 
 @router.get("/readyz")
-def check_readiness(context: CurrentContext) -> Response:
+def check_readiness(context: WholeContext) -> Response:
     """200 if the index responds and the gazetteer is not empty, otherwise 503 with the reason."""
     try:
         context.index.get_entry("ready", "asked")

@@ -12,6 +12,7 @@ from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.changes import record
 from aggregator.service.cache import ResultCache
 from aggregator.service.context import AppContext
+from aggregator.web.visitors import VisitorContext
 
 log = logging.getLogger(__name__)
 
@@ -28,6 +29,7 @@ class ContextReloader:
 
     def __init__(self, context: AppContext, load: Callable[[Path], Gazetteer] = _load_without_caching) -> None:
         self._context = context
+        self._visitors = VisitorContext(context)
         self._load = load
         self._lock = threading.Lock()
         self._loaded_stamps = self._stamps()
@@ -36,6 +38,10 @@ class ContextReloader:
     def current(self) -> AppContext:
         """The latest context, without checking the files."""
         return self._context
+
+    def load_for_visitors(self) -> AppContext:
+        """Return the latest context as somebody without a key gets it, without checking the files."""
+        return self._visitors.load()
 
     def is_stale(self) -> bool:
         """Whether the files have changed since they were loaded. Takes microseconds."""
@@ -63,6 +69,7 @@ class ContextReloader:
                 log.warning("could not reload the gazetteer; using the previous one: %s", error)
             else:
                 self._context = replace(self._context, gazetteer=gazetteer, cache=ResultCache())
+                self._visitors = VisitorContext(self._context)
                 gc.collect()  # the previous context has reference cycles, and a server seldom collects old objects
             self._loaded_stamps = stamps
             return self._context

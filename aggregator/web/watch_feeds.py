@@ -7,7 +7,7 @@ from fastapi import APIRouter, Path, Request, Response
 from aggregator.errors import UnknownWatch
 from aggregator.watch import feed
 from aggregator.watch.queries import WatchQueryParser
-from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.requests.dependencies import WholeContext
 from aggregator.web.requests.forwarded import public_url
 from aggregator.web.views.lookup import ResourceNotFound
 
@@ -17,7 +17,7 @@ Token = Annotated[str, Path(max_length=64, pattern=r"^[\w-]+$")]
 
 
 @router.get("/{token}.atom", include_in_schema=False)
-def get_watch_feed(token: Token, context: CurrentContext, request: Request) -> Response:
+def get_watch_feed(token: Token, context: WholeContext, request: Request) -> Response:
     """The newest alerts of the watch with this secret token."""
     path = f"/feeds/watches/{token}.atom"
     url = public_url(request, context.config, path)

@@ -31,6 +31,7 @@ NOW = Clock(ZoneInfo("UTC"), datetime(2026, 11, 20, 20, tzinfo=UTC))
 HOSTILE = '<script>alert("x")</script> & <img src=x onerror=alert(1)>'
 END_OF_BODY = "Nobody knows yet who will bake on Sundays"  # public pages show only the start of a story
 API = "/api/v1"
+SHIPPED = "people.csv:2"  # the source of an entry that counts as shipped, so that visitors see its facts
 
 _shared_routes: list[BaseRoute] = []
 
@@ -47,11 +48,19 @@ def make_web_gazetteer() -> Gazetteer:
                 born=1991,
                 links=(Relationship("spouse", "tavian-brightwater"),),
                 fame=3,
+                source=SHIPPED,
             ),
-            Entry.of("tavian-brightwater", "Tavian Brightwater", (Alias("Tavi B"),), occupations=("actor",), fame=2),
-            Entry.of("hostile", HOSTILE, (), fame=1),
+            Entry.of(
+                "tavian-brightwater",
+                "Tavian Brightwater",
+                (Alias("Tavi B"),),
+                occupations=("actor",),
+                fame=2,
+                source=SHIPPED,
+            ),
+            Entry.of("hostile", HOSTILE, (), fame=1, source=SHIPPED),
         ],
-        [Couple(name, ("odalys-merrowick", "tavian-brightwater")) for name in ("Odavian", "Zinnober")],
+        [Couple(name, ("odalys-merrowick", "tavian-brightwater"), SHIPPED) for name in ("Odavian", "Zinnober")],
     )
 
 

@@ -13,7 +13,9 @@ IN_STORY = "story"  # condition: the alias matches if the story also names the p
 IN_CAPITALS = "capitals"  # condition: the capitals show that the words are a name (see resolving/capitals.py)
 BAND = "band"  # the occupation of an entry that is a band rather than a person
 OTHER_OCCUPATION = "other"  # the occupation is unknown, or the gazetteer has no word for it
+PRIVATE = "private"  # the occupation that marks a person as private
 _SHIPPED_SOURCE = re.compile(r"\w+\.csv:\d+")
+_SYNCED_SOURCE = re.compile(r"Wikidata \w+, journal entry .*")
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +32,11 @@ class Provenance:
 
 FROM_LIST = Provenance("list", "2026-12")
 FROM_USER = Provenance("user")
+
+
+def find_origin(source: str) -> Provenance:
+    """Return where the data with this source comes from. source: a file and line, or a journal entry."""
+    return FROM_LIST if _SHIPPED_SOURCE.fullmatch(source) else FROM_USER
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +95,7 @@ class Entry:
 
     aliases: the canonical name first. fame: 1 known in a field, 2 well known, 3 a household name.
     source: file and line, for messages. died: the year, if known.
-    origins: for "born", "died", "qid" and "fame", where the value comes from, if that was recorded. See `origin_of`.
+    origins: where "born", "died", "qid", "fame" and "occupations" come from, if that was recorded. See `origin_of`.
     """
 
     person: Person
@@ -102,12 +109,21 @@ class Entry:
     @property
     def origin(self) -> Provenance:
         """Where the entry itself comes from."""
-        return FROM_LIST if _SHIPPED_SOURCE.fullmatch(self.source) else FROM_USER
+        return find_origin(self.source)
 
     @property
     def is_own_band(self) -> bool:
         """Whether it is a band that the project has listed or imported."""
         return BAND in self.person.occupations and self.origin == FROM_USER
+
+    @property
+    def public_aliases(self) -> tuple[Alias, ...]:
+        """The other names that are shipped or come from Wikidata."""
+        return tuple(
+            alias
+            for alias in self.aliases[1:]
+            if find_origin(alias.source or self.source) == FROM_LIST or _SYNCED_SOURCE.fullmatch(alias.source)
+        )
 
     def origin_of(self, fact: str) -> Provenance:
         """Where the value of a field comes from."""
@@ -143,6 +159,11 @@ class Couple:
     name: str
     people: tuple[str, ...]
     source: str = ""
+
+    @property
+    def origin(self) -> Provenance:
+        """Where the name comes from."""
+        return find_origin(self.source)
 
 
 MAX_ROSTER_MEMBERS = 200
@@ -191,7 +212,7 @@ class Group:
     @property
     def origin(self) -> Provenance:
         """Where the group comes from."""
-        return FROM_LIST if _SHIPPED_SOURCE.fullmatch(self.source) else FROM_USER
+        return find_origin(self.source)
 
 
 def _with_name_first(slug: str, name: str, aliases: tuple[Alias, ...], source: str) -> tuple[Alias, ...]:

@@ -48,12 +48,15 @@ def with_corrections(entry: Entry, own: Entry) -> Entry:
         born=(own if "born" in own.origins else entry).person.born,
         qid=(own if "qid" in own.origins else entry).person.qid,
     )
+    origins = entry.origins | own.origins
+    if person.occupations != entry.person.occupations:
+        origins["occupations"] = FROM_USER
     return replace(
         entry,
         person=person,
         died=(own if "died" in own.origins else entry).died,
         fame=(own if "fame" in own.origins else entry).fame,
-        origins=entry.origins | own.origins,
+        origins=origins,
     )
 
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from aggregator.errors import BadGazetteer
 from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer import notation, table
-from aggregator.people.gazetteer.entry import BAND, Entry
+from aggregator.people.gazetteer.entry import BAND, FROM_USER, Entry, find_origin
 
 _FAME = {"1": 1, "2": 2, "3": 3}
 
@@ -116,6 +116,26 @@ def iter_outlines(entries: Mapping[str, Entry], ids: Iterable[str] | None = None
     if ids is None:
         return map(_to_outline, entries.values())
     return (_to_outline(entries[slug]) for slug in ids)
+
+
+def iter_edited(entries: Mapping[str, Entry]) -> Iterator[Entry]:
+    """Yield each entry that may have data of the user's. Of `Rows`, plain shipped lines are not even parsed."""
+    if not isinstance(entries, Rows):
+        yield from entries.values()
+        return
+    for slug, text in entries.raw_lines().items():
+        source, _, line = text.partition("\t")
+        if line.startswith("{") or find_origin(source) == FROM_USER:
+            yield entries.get_uncached(slug)
+
+
+def replace_entries(entries: Mapping[str, Entry], changes: Mapping[str, Entry | None]) -> Mapping[str, Entry]:
+    """Return a copy with these entries replaced, or removed if the value is None. `Rows` stay unparsed."""
+    if not isinstance(entries, Rows):
+        return {slug: changed for slug, entry in entries.items() if (changed := changes.get(slug, entry))}
+    new_lines = {slug: _serialize(entry) if entry else "" for slug, entry in changes.items()}
+    lines = dict(entries.raw_lines().items()) | new_lines
+    return Rows.of({slug: line for slug, line in lines.items() if line})
 
 
 def serialize_entries(entries: Mapping[str, Entry], shipped: Mapping[str, Entry] | None = None) -> Mapping[str, str]:

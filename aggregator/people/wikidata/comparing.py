@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
-from aggregator.people.facts import PRIVATE
 from aggregator.people.gazetteer.changes.synced import SyncedPerson, is_users_fact
 from aggregator.people.gazetteer.check import EARLIEST_YEAR, check_link
 from aggregator.people.gazetteer.entry import (
     FROM_USER,
     IN_STORY,
     OTHER_OCCUPATION,
+    PRIVATE,
     ROMANTIC_KINDS,
     Alias,
     Entry,

@@ -131,6 +131,6 @@ def disambiguate_names(context: AppContext, people: Iterable[PersonLike]) -> tup
     name_counts = Counter(person.name for person in people)
     labelled = []
     for person in people:
-        occupations = context.person(person.id).occupations if name_counts[person.name] > 1 else ()
+        occupations = context.person_facts(person.id).occupations if name_counts[person.name] > 1 else ()
         labelled.append((person.id, f"{person.name} ({occupations[0]})" if occupations else person.name))
     return tuple(labelled)

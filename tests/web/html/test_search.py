@@ -14,6 +14,7 @@ from tests.support.newsroom import make_full_story
 from tests.support.stories import unique_body
 from tests.support.web import (
     NOW,
+    SHIPPED,
     add_stories,
     get_page,
     get_text,
@@ -63,7 +64,7 @@ def test_a_celebrity_page_has_a_chart_and_a_table_of_its_data(client: TestClient
     assert len(chart.cssselect("rect")) == 30
     assert "30 stories in 30 days, 1 at most" in chart.get("aria-label")
     assert [get_text(row) for row in page.cssselect("figure tbody tr")][:1] == ["20 November 20261"]
-    assert "Odalys Merrowick spouse" in [get_text(item) for item in page.cssselect("aside li")]
+    assert "Odalys Merrowick listed as spouse" in [get_text(item) for item in page.cssselect("aside li")]
     assert page.cssselect("link[rel=alternate]")[0].get("href") == "/feeds/celebrities/tavian-brightwater.atom"
 
 
@@ -110,9 +111,14 @@ def test_a_phrase_without_results_shows_the_closest_matches_separately(client: T
 def test_people_with_the_same_name_are_shown_with_their_occupations(sample_index: Index) -> None:
     people = Gazetteer.of(
         [
-            Entry.of("al-fenn", "Al Fenn", (), occupations=("actor",), fame=2),
+            Entry.of("al-fenn", "Al Fenn", (), occupations=("actor",), fame=2, source=SHIPPED),
             Entry.of(
-                "al-fenn-2", "Al Fenn", (Alias("Al Fenn", frozenset({"music"})),), occupations=("singer",), fame=2
+                "al-fenn-2",
+                "Al Fenn",
+                (Alias("Al Fenn", frozenset({"music"})),),
+                occupations=("singer",),
+                fame=2,
+                source=SHIPPED,
             ),
         ]
     )

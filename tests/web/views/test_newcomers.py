@@ -124,7 +124,7 @@ def test_an_accepted_newcomer_becomes_a_celebrity(client: TestClient, auth: dict
     assert decision["reason"] == (
         "by newsdesk; sings at the harbour; a newcomer in 3 stories of quaystreet, harbourpost"
     )
-    assert client.get("/api/v1/celebrities/ida-umber").json()["name"] == "Ida Umber"
+    assert client.get("/api/v1/celebrities/ida-umber", headers=auth).json()["name"] == "Ida Umber"
     assert list_names(client, auth) == ["Ole Fenn"]
     (entry,) = Journal(people_file).read().active_entries
     assert entry.number == decision["number"]
@@ -140,7 +140,7 @@ def test_a_rejected_newcomer_is_not_proposed_again(client: TestClient, auth: dic
 def test_a_newcomer_can_become_an_alias(client: TestClient, auth: dict[str, str]) -> None:
     description = post_review(client, auth, 201, name="Ida Umber", verdict="alias", of="odalys-merrowick")["told"]
     assert description == "add alias Ida Umber to odalys-merrowick"
-    (person,) = client.get("/api/v1/celebrities", params={"name": "Ida Umber"}).json()
+    (person,) = client.get("/api/v1/celebrities", params={"name": "Ida Umber"}, headers=auth).json()
     assert person["id"] == "odalys-merrowick"
     assert post_review(client, auth, 404, name="Ole Fenn", verdict="alias", of="nobody-known")["status"] == 404
 
