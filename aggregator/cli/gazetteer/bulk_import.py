@@ -13,6 +13,7 @@ from aggregator.cli.terminal.output import print_lines, print_message, write_std
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
+from aggregator.people.gazetteer.entry import PRIVATE
 from aggregator.people.gazetteer.imports.foreign import QUERY
 from aggregator.people.gazetteer.imports.importing import ImportReport, SkipReason
 from aggregator.people.gazetteer.imports.intake import import_people, import_roster
@@ -23,6 +24,7 @@ ADVICE = {
     SkipReason.ONE_WORD: " (a single word; give an occupation such as actor or singer, or use `aggregator people add`)",
     SkipReason.AMBIGUOUS: " (several known people have this name; give a year of birth)",
     SkipReason.NAME_IN_USE: " (somebody or something else has this name; see `aggregator people find`)",
+    SkipReason.SHIPPED: " (private, but a shipped person has this name; if it is them, use the people file)",
 }
 
 
@@ -112,6 +114,8 @@ def _import_roster(path: Path, name: str, min_wikipedias: int, reason: str, *, i
 def _print_person(person: ImportedPerson) -> None:
     """Print one line of a dry run. "+" marks a new person."""
     details = [*person.aliases]
+    if PRIVATE in person.occupations:
+        details.append(PRIVATE)
     if person.born:
         details.append(f"born {person.born}")
     if person.qid:

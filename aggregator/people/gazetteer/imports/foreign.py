@@ -3,13 +3,14 @@
 import json
 import re
 import unicodedata
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from pathlib import Path
 from typing import Any, TextIO
 
 from aggregator.errors import BadInput
+from aggregator.people.gazetteer.entry import OTHER_OCCUPATION, PRIVATE
 from aggregator.people.gazetteer.imports import plain_lists
 from aggregator.people.gazetteer.imports.columns import COLUMNS
 from aggregator.people.gazetteer.imports.occupations import normalize_occupations
@@ -193,11 +194,19 @@ def _parse_person(number: int, row: TableRow) -> Row:
         name=name,
         qid=qid,
         aliases=usable[:MOST_ALIASES],
-        occupations=normalize_occupations(row.fields.get("occupations", ())),
+        occupations=_parse_occupations(row.fields.get("occupations", ())),
         born=born,
         sitelinks=parse_integer(row.text("editions")),
         warning=warning,
     )
+
+
+def _parse_occupations(cells: Sequence[str]) -> tuple[str, ...]:
+    """The word "private" counts only as a whole occupation, so a private investigator is not private."""
+    occupations = normalize_occupations(cells)
+    if PRIVATE not in (key(name) for cell in cells for name in re.split("[,;/|]", cell)):
+        return occupations
+    return (*(occupation for occupation in occupations if occupation != OTHER_OCCUPATION), PRIVATE)
 
 
 def _strip_notes(name: str) -> str:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from enum import Enum, auto
 
 from aggregator.people.gazetteer.changes.imported import ImportedPerson
-from aggregator.people.gazetteer.entry import BAND, OTHER_OCCUPATION, Alias
+from aggregator.people.gazetteer.entry import BAND, OTHER_OCCUPATION, PRIVATE, Alias
 from aggregator.people.gazetteer.imports import occupations
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
 from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
@@ -29,6 +29,7 @@ class SkipReason(Enum):
     ONE_WORD = auto()
     LITTLE_KNOWN = auto()
     RETIRED = auto()
+    SHIPPED = auto()  # the row is marked private
 
 
 @dataclass(slots=True)
@@ -111,13 +112,23 @@ def _import_row(
     if matches[0].is_retired:
         report.skip(row.name, SkipReason.RETIRED)
         return None
+    if _is_private_namesake(row, matches[0]):
+        report.skip(row.name, SkipReason.SHIPPED)
+        return None
     return _enrich_person(row, matches[0], lookup, report)
 
 
 def find_listed_id(row: PersonRow, lookup: PeopleLookup) -> str | None:
     """Return the id of the person whom a row stands for, or None if that is nobody, several, or a retired person."""
     matches = _find_matches(row, lookup)
-    return matches[0].slug if len(matches) == 1 and not matches[0].is_retired else None
+    if len(matches) != 1 or matches[0].is_retired or _is_private_namesake(row, matches[0]):
+        return None
+    return matches[0].slug
+
+
+def _is_private_namesake(row: PersonRow, person: KnownPerson) -> bool:
+    """Return whether a private row matches a shipped person. It probably means somebody else of that name."""
+    return PRIVATE in row.occupations and person.is_shipped and PRIVATE not in person.occupations
 
 
 def _find_matches(row: PersonRow, lookup: PeopleLookup) -> list[KnownPerson]:
@@ -134,7 +145,7 @@ def _is_compatible(row: PersonRow, person: KnownPerson) -> bool:
         return False  # equal items were matched earlier
     if row.born and person.born:
         return abs(row.born - person.born) <= BIRTH_YEAR_TOLERANCE
-    is_occupation_unknown = OTHER_OCCUPATION in (*person.occupations, *row.occupations)
+    is_occupation_unknown = not {OTHER_OCCUPATION, PRIVATE}.isdisjoint((*person.occupations, *row.occupations))
     # The people file may say "actress", which is "actor" in a row.
     known_occupations = person.occupations.union(occupations.normalize_occupations(person.occupations))
     return is_occupation_unknown or not known_occupations.isdisjoint(row.occupations)
@@ -148,10 +159,11 @@ def _enrich_person(
     aliases = tuple(_add_conditions(name, existing.slug, row, all_occupations, lookup, report) for name in names)
     qid = None if existing.qid else row.qid
     born = None if existing.born else row.born
-    if not (aliases or qid or born):
+    added_occupations = (PRIVATE,) if PRIVATE in all_occupations - existing.occupations else ()
+    if not (aliases or qid or born or added_occupations):
         report.unchanged += 1
         return None
-    person = ImportedPerson(existing.slug, row.row, False, row.name, aliases, (), born, qid)
+    person = ImportedPerson(existing.slug, row.row, False, row.name, aliases, added_occupations, born, qid)
     lookup.enrich(existing.slug, person.parse_aliases(""), born, qid)
     report.enriched += 1
     report.aliases += len(aliases)

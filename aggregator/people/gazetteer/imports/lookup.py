@@ -7,14 +7,15 @@ from dataclasses import dataclass
 from typing import Self
 
 from aggregator.people.gazetteer.changes.draft import GazetteerDraft
-from aggregator.people.gazetteer.entry import Alias, Entry
+from aggregator.people.gazetteer.entry import FROM_LIST, Alias, Entry
 from aggregator.people.spelling.fold import key
 
 CACHE_KIB = 32 * 1024  # SQLite's page cache
 NO_OWNER = ""  # the id stored for the names of couples, groups and works, and for rejected names
 _SCHEMA = """
 CREATE TABLE people (
-    slug TEXT PRIMARY KEY, qid TEXT, born INTEGER, occupations TEXT NOT NULL, retired INTEGER NOT NULL
+    slug TEXT PRIMARY KEY, qid TEXT, born INTEGER, occupations TEXT NOT NULL, retired INTEGER NOT NULL,
+    shipped INTEGER NOT NULL
 ) WITHOUT ROWID;
 CREATE UNIQUE INDEX people_by_qid ON people (qid) WHERE qid IS NOT NULL;
 CREATE TABLE names (name TEXT, slug TEXT, PRIMARY KEY (name, slug)) WITHOUT ROWID;
@@ -30,6 +31,7 @@ class KnownPerson:
     born: int | None
     occupations: frozenset[str]
     is_retired: bool
+    is_shipped: bool
 
 
 class PeopleLookup:
@@ -47,7 +49,8 @@ class PeopleLookup:
             self.add(entry, is_gone=True)
         for old_id, new_id in draft.merged.items():
             self._db.execute(
-                "INSERT INTO people SELECT ?, NULL, born, occupations, 0 FROM people WHERE slug = ?", (old_id, new_id)
+                "INSERT INTO people SELECT ?, NULL, born, occupations, 0, shipped FROM people WHERE slug = ?",
+                (old_id, new_id),
             )
         couple_names = (couple.name for couple in draft.couples)
         group_names = (alias.text for group in draft.groups for alias in group.aliases)
@@ -65,8 +68,8 @@ class PeopleLookup:
         """Add a person. is_gone: they are retired. If two people have the same Wikidata item, the first keeps it."""
         person = entry.person
         qid = None if person.qid is None or self.by_qid(person.qid) else person.qid
-        row = (person.id, qid, person.born, ";".join(person.occupations), is_gone)
-        self._db.execute("INSERT INTO people VALUES (?, ?, ?, ?, ?)", row)
+        row = (person.id, qid, person.born, ";".join(person.occupations), is_gone, entry.origin == FROM_LIST)
+        self._db.execute("INSERT INTO people VALUES (?, ?, ?, ?, ?, ?)", row)
         self._add_names(person.id, (alias.text for alias in entry.aliases))
 
     def enrich(self, slug: str, aliases: Iterable[Alias], born: int | None, qid: str | None) -> None:
@@ -102,10 +105,10 @@ class PeopleLookup:
         return word in self._name_parts
 
     def _select_people(self, where: str, value: str) -> tuple[KnownPerson, ...]:
-        rows = self._db.execute(f"SELECT slug, qid, born, occupations, retired FROM people {where}", (value,))
+        rows = self._db.execute(f"SELECT slug, qid, born, occupations, retired, shipped FROM people {where}", (value,))
         return tuple(
-            KnownPerson(slug, qid, born, frozenset(occupations.split(";")), bool(retired))
-            for slug, qid, born, occupations, retired in rows
+            KnownPerson(slug, qid, born, frozenset(occupations.split(";")), bool(retired), bool(shipped))
+            for slug, qid, born, occupations, retired, shipped in rows
         )
 
     def _add_names(self, slug: str, names: Iterable[str]) -> None:
