@@ -11,13 +11,14 @@ from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Mention, Story
 from aggregator.people import Gazetteer, load
-from aggregator.people.gazetteer.entry import Alias, Group
+from aggregator.people.gazetteer.entry import Alias, Group, Relationship
 from aggregator.service.context import AppContext
 from tests.support.gazetteer_entries import make_entry
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import make_named_person, make_story, unique_body
 from tests.support.web import (
     NOW,
+    SHIPPED,
     add_stories,
     get_page,
     get_text,
@@ -36,14 +37,17 @@ def make_client_with(index: Index, *stories: Story) -> TestClient:
     people = (
         make_entry("Mara Quill", born=1958, occupations=("singer",)),
         make_entry("Pip Quill", born=2015),
-        make_entry("Ivo Rell"),
+        make_entry("Ivo Rell", links=(Relationship("partner", MARA.id),)),
         make_entry("Una Brack", occupations=("politician",)),
     )
-    family = Group.of("quill-family", "The House of Quill", (Alias("The Quills"),), "family", (MARA.id, PIP.id))
-    cast = Group.of("high-tide", "High Tide", (), "cast", (MARA.id, IVO.id))
+    family = Group.of(
+        "quill-family", "The House of Quill", (Alias("The Quills"),), "family", (MARA.id, PIP.id), SHIPPED
+    )
+    cast = Group.of("high-tide", "High Tide", (), "cast", (MARA.id, IVO.id), SHIPPED)
+    shipped = (replace(person, source=SHIPPED) for person in people)
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
     return make_client(
-        make_app_from_context(AppContext(config, index, Gazetteer.of(people, groups=[family, cast]), lambda: NOW))
+        make_app_from_context(AppContext(config, index, Gazetteer.of(shipped, groups=[family, cast]), lambda: NOW))
     )
 
 
@@ -122,9 +126,9 @@ def test_one_outlets_major_news_stays_a_main_event_after_its_follow_ups(index: I
 
 
 def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
-    title = "Mara Quill, Star Of Many Films, Dies At 68"
-    add_stories(index, [make_full_story(title=title, body=unique_body("obituary"), people=[MARA])])
-    (report,) = get_page(make_client_with(index), "/celebrities/mara-quill").cssselect("#events > .evidence")
+    title = "Mara Quill marries Ivo Rell"
+    add_stories(index, [make_full_story(title=title, body=unique_body("wedding"), people=[MARA, IVO])])
+    (report,) = get_page(make_client_with(index), "/celebrities/mara-quill").cssselect("aside .evidence")
     assert get_text(report).endswith(
         "may be about somebody else. This page is for Mara Quill, the singer born in 1958."
     )

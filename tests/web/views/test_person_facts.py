@@ -9,7 +9,7 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.people import Gazetteer
-from aggregator.people.gazetteer.entry import FROM_LIST, FROM_USER, Provenance, Relationship
+from aggregator.people.gazetteer.entry import FROM_LIST, Provenance, Relationship
 from aggregator.query.nodes import Everything
 from aggregator.service.context import AppContext
 from tests.support.bands import make_band_gazetteer, make_band_story
@@ -69,14 +69,32 @@ def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(clie
     assert mara["notice"] in get_text(page)
     assert "Mad Mara" not in get_text(page)
     assert not page.cssselect("meta[name=robots]")
-    assert "Recent report “Ivo Rell, Star" in get_text(get_page(client, "/celebrities/ivo-rell"))
-    assert get_json(client, "/celebrities/ivo-rell")["died"] is None
 
 
-def test_a_death_in_a_headline_that_is_not_english_is_no_recent_report(client: TestClient, index: Index) -> None:
-    add_stories(index, [make_full_story("tot", title="Mara Quill ist tot", people=[MARA], language="de")])
-    reports = get_json(client, "/celebrities/mara-quill")["reports"]
-    assert [item["happening"] for item in reports] == ["split"]
+def test_a_death_is_among_the_stories_and_not_among_the_facts(client: TestClient) -> None:
+    ivo = get_json(client, "/celebrities/ivo-rell")
+    assert ivo["died"] is None
+    assert [item["happening"] for item in ivo["reports"]] == ["split"]
+    assert get_text(get_page(client, "/celebrities/ivo-rell")).count("Recent report") == 1
+
+
+@pytest.mark.parametrize(
+    ("later", "heading"),
+    [
+        ("Fans leave flowers outside the theatre of Mara Quill", "Latest"),
+        ("Mara Quill is not dead, says her agent", "Later headline"),
+    ],
+)
+def test_the_card_of_a_death_has_the_later_headline_once_beneath_it(client, index, later, heading):
+    death = "Mara Quill dies at 56"
+    first = make_full_story("death", title=death, body=unique_body("death"), people=[MARA], site="quay")
+    at = NOON + timedelta(hours=2)
+    second = make_full_story("later", title=later, body=unique_body("later"), people=[MARA], published=at, fetched=at)
+    add_stories(index, [first, second])
+    index.regroup({second.id: first.id}, by="editor")
+    card = get_page(client, "/celebrities/mara-quill").cssselect("#events article")[0]
+    assert get_text(card).startswith(f"{death} {heading} {later}")
+    assert get_text(card).count(later) == 1
 
 
 def test_a_page_says_who_the_person_is_below_the_name_and_links_to_the_source(client: TestClient) -> None:
@@ -106,7 +124,7 @@ def test_a_minor_has_stories_only_and_is_neither_suggested_nor_trending(client: 
 
 
 @pytest.mark.parametrize("kind", ["partner", "ex"])
-@pytest.mark.parametrize(("origin", "lines"), [(FROM_LIST, 0), (FROM_USER, 1), (Provenance("wikidata", "2026-11"), 1)])
+@pytest.mark.parametrize(("origin", "lines"), [(FROM_LIST, 0), (Provenance("wikidata", "2026-11"), 1)])
 def test_a_romance_is_stated_only_with_a_source_but_a_report_is_always_shown(index, kind, origin, lines):
     title = "Mara Quill marries Ivo Rell"
     add_stories(index, [make_full_story(title=title, people=[MARA, IVO])])
