@@ -29,7 +29,7 @@ def pass_on_corrections(index: CorrectableIndex, stories: Sequence[Story], assig
 
     def pass_on(source: Story, reprint: Story, corrections: Iterable[Correction]) -> None:
         missing = [each for each in corrections if _is_missing(index, each, reprint)]
-        if missing and _only_repeats(reprint, source):
+        if missing and only_repeats(reprint, source):
             index.correct([reprint.id], partial(_add_corrections, missing))
             stored.update((story.id, story) for story in index.get([reprint.id]) if story)
 
@@ -55,7 +55,7 @@ def _add_corrections(added: Sequence[Correction], story: Story) -> list[Correcti
     return [by_id[id] for id in sorted(by_id)]
 
 
-def _only_repeats(reprint: Story, source: Story) -> bool:
+def only_repeats(reprint: Story, source: Story) -> bool:
     """Return whether a reprint has the headline of its source, and adds neither a denial nor a correction."""
     if comparison_key(reprint.title) != comparison_key(source.title) or corrects(reprint, source):
         return False

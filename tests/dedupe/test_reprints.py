@@ -8,6 +8,8 @@ from aggregator.config import Config
 from aggregator.model import Notice
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.people import load
+from aggregator.query.nodes import Exact
+from aggregator.search.stand_ins import find_stand_ins
 from tests.support.backends import put_and_group
 from tests.support.durations import HOUR
 from tests.support.follow_ups import HOSPITAL, make_report
@@ -61,6 +63,14 @@ def test_a_reprint_with_another_headline_a_denial_or_a_correction_is_not_hidden(
     corrector.correct("hide", ORIGINAL.id)
     (stored,) = put_and_group(index, [reprint])
     assert not stored.is_hidden
+    assert find_stand_ins(index, Exact("site", reprint.site)) == (reprint.id,)
+
+
+def test_an_excerpt_of_a_hidden_story_stays_out_of_searches(corrector, index):
+    corrector.correct("hide", ORIGINAL.id)
+    excerpt = replace(REPRINT, title="Odalys Merrowick in hospital", body=REPRINT.body.partition("She later")[0])
+    put_and_group(index, [excerpt])
+    assert not find_stand_ins(index, Exact("site", excerpt.site))
 
 
 def test_a_reprint_that_an_editor_shows_stays_shown(corrector, index):
