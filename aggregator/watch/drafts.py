@@ -1,19 +1,18 @@
 """The draft of the next digest: which day it is for, adding clipped events to it, and sending it early."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, timedelta
 from uuid import uuid4
 
 from aggregator.channels import Channel, Sender
 from aggregator.digest import Edition
-from aggregator.digest.edits import MAX_KEPT_EVENTS, DigestEdits, current_events, load_edits, update_edits
+from aggregator.digest.edits import DigestEdits, current_events, update_edits
 from aggregator.errors import BadInput
-from aggregator.query.nodes import Between, Everything, Exact, all_of, any_of
+from aggregator.query.nodes import Everything
 from aggregator.watch.digests import DigestOutcome, DigestService
 
 ONE_DAY = timedelta(days=1)
-CLIP_DAYS = 7  # an event that was clipped before signing in must have a story from this many days
 
 
 def open_days(digests: DigestService) -> list[date]:
@@ -26,40 +25,20 @@ def open_days(digests: DigestService) -> list[date]:
     return [*days, today + ONE_DAY]
 
 
-def change_clips(
-    digests: DigestService, added: Collection[str], removed: Collection[str] = (), *, must_fit: bool = False
-) -> None:
-    """Put events into the next digest, as many as fit, or take them out again.
-
-    must_fit: raise BadInput, and change nothing, unless all fit.
-    """
+def change_clips(digests: DigestService, added: Collection[str], removed: Collection[str] = ()) -> None:
+    """Put events into the next digest, or take them out again. Raises BadInput, and changes nothing, unless all fit."""
     events = current_events(digests.index, (*added, *removed))
 
     def change(edits: DigestEdits) -> DigestEdits:
         for id in removed:
             edits = edits.unclip(events.get(id, id))
         for id in added:
-            if id in events and (must_fit or len(edits.edited_events) < MAX_KEPT_EVENTS):
+            if id in events:
                 edits = edits.add(events[id])
         return edits
 
     if events:
         update_edits(digests.index, open_days(digests)[0], change)
-
-
-def unused_clips(digests: DigestService, clips: Iterable[str]) -> list[str]:
-    """The recent ones among clipped events that no editor has added to a digest, or dropped from one."""
-    index, today = digests.index, digests.clock(None).day("today")
-    events = set(current_events(index, clips).values())
-    if not events:
-        return []
-    for ago in range(-1, CLIP_DAYS + 2):
-        if edits := load_edits(index, today - ago * ONE_DAY):
-            events -= {*edits.added, *edits.dropped}
-    if not events:
-        return []
-    recent = all_of(any_of(Exact("cluster", id) for id in sorted(events)), Between(digests.now - CLIP_DAYS * ONE_DAY))
-    return [bucket.cluster for bucket in index.top_clusters(recent, len(events))]
 
 
 def send_draft(digests: DigestService, day: date) -> list[DigestOutcome]:

@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.digest.edits import load_edits
 from aggregator.errors import BadInput
-from aggregator.watch.drafts import change_clips, open_days, send_draft, unused_clips
+from aggregator.watch.drafts import change_clips, open_days, send_draft
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON
 from tests.support.watches import make_digest_service, make_outlet_story
@@ -44,20 +44,15 @@ def store_events(service, count):
     return [story.id for story in stories]
 
 
-def test_only_known_events_are_clipped_and_only_up_to_the_limit(service):
-    ids = store_events(service, 31)
+def test_only_known_events_are_clipped(service):
+    ids = store_events(service, 2)
     change_clips(service, ["unknown", *ids])
-    assert list(load_edits(service.index, TODAY).added) == ids[:30]
+    assert list(load_edits(service.index, TODAY).added) == ids
 
 
-def test_a_clip_that_is_already_in_a_digest_is_not_offered_again(service):
-    change_clips(service, [QUAY.id])
-    assert unused_clips(service, [QUAY.id, PORT.id]) == [PORT.id]
-
-
-def test_a_clip_that_must_fit_is_refused_by_a_full_digest(service):
+def test_a_clip_is_refused_by_a_full_digest(service):
     ids = store_events(service, 30)
-    change_clips(service, ids, must_fit=True)
+    change_clips(service, ids)
     with pytest.raises(BadInput, match="drop one first"):
-        change_clips(service, [PORT.id], must_fit=True)
+        change_clips(service, [PORT.id])
     assert list(load_edits(service.index, TODAY).added) == ids
