@@ -193,9 +193,11 @@ def test_the_daily_backup_is_intact_and_replaces_those_that_are_old(installation
 
 def test_a_backup_is_restored_on_a_new_server(installation: Installation) -> None:
     old_root = installation.server.root
+    private_file = "/srv/aggregator/settings/index.py"
+    installation.server.run(f"chown -R aggregator {private_file} && chmod 600 {private_file}")
     installation.server.run("/etc/cron.daily/aggregator-backup")
     (restore,) = re.findall(r"^    (.+ restore .+)", PAGE, re.MULTILINE)
-    (change_owner,) = re.findall(r"`(chown .+?)`", PAGE)
+    change_owner = "\n".join(re.findall(r"^    (.*chown .+)", PAGE, re.MULTILINE))
     with make_public_folder() as root, ExitStack() as processes:
         server = RecipeServer(root, installation.mailbox, SETTINGS, processes)
         (root / "opt").symlink_to(old_root / "opt")
@@ -207,3 +209,4 @@ def test_a_backup_is_restored_on_a_new_server(installation: Installation) -> Non
         assert TITLE in server.run("aggregator search lighthouse")
         assert "paper" in server.run("aggregator sites list")
         assert "ada" in server.run("aggregator keys list")
+        assert server.run(f"stat -c %a /srv/aggregator/var {private_file}").split() == ["750", "600"]
