@@ -96,7 +96,7 @@ def test_editing_keeps_channels_that_the_form_cannot_show(user: FormUser) -> Non
     user.press(user.open("/watches/harbour/edit"), "Save", query="boat", kept=[])
     watch = get_watch(user.index, "harbour")
     assert watch.channels == ("feed",)
-    assert watch.since == NOW.now
+    assert watch.query_changed == NOW.now
 
 
 def test_invalid_input_is_explained_and_stays_in_the_form(user: FormUser) -> None:
