@@ -94,7 +94,7 @@ class BackupSources:
         if real_path.is_relative_to(root):
             steps = (step for step in (real_path, *real_path.parents) if root in step.parents)
             return not any(map(self._is_skipped, steps))
-        if path.parent == self._home and path.name in project.PARTS:
+        if path.parent == self._home and path.name in (*project.PARTS, "spiders"):  # no crawl works without these
             self.missing[path] = "it is a link that leads out of the project"
         else:
             self.outside_links.add(path)
