@@ -23,7 +23,6 @@ from aggregator.store.entries import StoreEntry, read_entries, update_entry
 log = logging.getLogger(__name__)
 KIND = "account"  # of the entries in the key-value store, one for each site
 TIMINGS_KIND, TIMINGS_KEY = "line", "all"  # the single entry with the timings
-DISCOVERY_KIND = "sources"  # of the entries in the key-value store in which crawls keep their `DiscoveryState`
 RECENT_CRAWLS = 12  # crawls of a site that are stored individually
 MAX_REASONS = 40  # distinct reasons for one site and field; further ones are counted as OTHER
 OTHER = "other"

@@ -25,6 +25,7 @@ class SourcePoller:
 
     previous: the state that the last crawl saved. This class neither changes nor saves it.
     activity: of the sources that could be read, by URL.
+    has_read_all: no source that `poll_all` was asked for has failed, even in part.
     """
 
     def __init__(self, spider: Site, run: Run, recorder: LinkRecorder, now: datetime, *, unconditional: bool) -> None:
@@ -37,6 +38,7 @@ class SourcePoller:
         self.activity: dict[str, SourceActivity] = {}
         self.failure_reasons: set[str] = set()
         self.has_read_sitemap = False
+        self.has_read_all = True
 
     async def load_state(self) -> None:
         """Load what the last crawl has learnt about the site. Raises IndexUnavailable."""
@@ -49,6 +51,7 @@ class SourcePoller:
         """Returns whether at least one source could be read. One that has left the site's scope does not count."""
         polls = [await self.poll(source, is_successor=is_successor) for source in sources if self._run.error is None]
         self.failure_reasons.update(poll.reason for poll in polls if poll.reason)
+        self.has_read_all &= len(polls) == len(sources) and all(poll.is_complete for poll in polls)
         self._stats.unread += sum(not poll.works for poll in polls)
         return any(poll.works and not poll.is_out_of_scope for poll in polls)
 

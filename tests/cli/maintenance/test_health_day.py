@@ -1,0 +1,116 @@
+"""`aggregator health --day`."""
+
+from contextlib import closing
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from aggregator.cli.maintenance import health
+from aggregator.drops import QUARANTINED, TakedownRequested
+from aggregator.index import open_index
+from aggregator.model import PageRecord, Rejection
+from aggregator.pipeline.specs import Spec
+from aggregator.spiders.discovery.state import DiscoveryState
+from tests.support.cli import CliRunner
+from tests.support.durations import DAY, HOUR
+
+NOON = datetime(2024, 3, 5, 12, tzinfo=UTC)
+END = NOON + 12 * HOUR
+CRAWLED = DiscoveryState(looked=END + HOUR, worked=END + HOUR, all_worked=END + HOUR)
+FEED = PageRecord("https://quay.example/feed", "quay", NOON - 9 * DAY, checked=END + HOUR)
+LINK = PageRecord("https://quay.example/ferry", "quay", NOON, published=NOON, next_due=NOON)
+FAILED = replace(LINK, checked=NOON, failures=1, last_failure="http 500")
+ASK = ("health", "--day", "2024-03-05")
+
+
+@pytest.fixture(autouse=True)
+def one_site(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("AGGREGATOR_TIMEZONE", "UTC")
+    monkeypatch.setattr(health, "find_open_sites", lambda *_: frozenset({"quay"}))
+
+
+def store(data_dir: Path, state: DiscoveryState, *records: PageRecord) -> None:
+    with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
+        state.save(index, "quay")
+        index.put_pages([FEED, *records])
+
+
+@pytest.mark.parametrize(
+    ("changes", "problems"),
+    [
+        ({}, []),
+        ({"all_worked": None}, ["not crawled"]),
+        ({"all_worked": END - HOUR}, ["not crawled"]),
+        ({"unfilled_gap": (END - HOUR, END + HOUR)}, ["gap"]),
+        ({"unfilled_gap": (END, END + HOUR)}, []),
+        ({"earlier_gaps": ((NOON, NOON + HOUR),)}, ["gap"]),
+        ({"gaps": {FEED.url: NOON - DAY}}, ["gap"]),
+    ],
+)
+def test_all_sources_must_have_been_read_after_the_day_and_without_a_gap(
+    run: CliRunner, data_dir: Path, changes: dict[str, Any], problems: list[str]
+) -> None:
+    store(data_dir, replace(CRAWLED, **changes))
+    result = run(*ASK, "--format", "json")
+    (row,) = result.records
+    assert (row["problems"], row["complete"], result.returncode) == (problems, not problems, 3 if problems else 0)
+
+
+@pytest.mark.parametrize(
+    ("record", "pages"),
+    [
+        (LINK, {"not fetched": 1}),
+        (replace(LINK, published=None, first_seen=END + HOUR), {"not fetched": 1}),
+        (replace(LINK, published=END), {}),
+        (FAILED, {"http 500": 1}),
+        (replace(FAILED, dead="http 500", next_due=None), {"http 500": 1}),
+        (replace(FAILED, last_failure="http 404"), {}),
+        (replace(FAILED, story="0123456789abcdef"), {}),
+        (replace(FAILED, dead=TakedownRequested.reason), {}),
+        (replace(LINK, checked=NOON, rejection=Rejection(QUARANTINED)), {QUARANTINED: 1}),
+        (replace(LINK, checked=NOON, rejection=Rejection("no text")), {}),
+    ],
+)
+def test_the_missing_pages_of_the_day_are_counted(
+    run: CliRunner, data_dir: Path, record: PageRecord, pages: dict[str, int]
+) -> None:
+    store(data_dir, CRAWLED, record)
+    (row,) = run(*ASK, "--format", "json").records
+    assert (row["pages"], row["complete"]) == (pages, not pages)
+
+
+@pytest.mark.parametrize(("day", "problem"), [("tomorrow", "not over"), ("2024-01-05", "before first crawl")])
+def test_a_day_that_no_crawl_can_have_seen_is_not_complete(
+    run: CliRunner, data_dir: Path, day: str, problem: str
+) -> None:
+    store(data_dir, CRAWLED)
+    assert run("health", "--day", day, "--format", "json").records[0]["problems"] == [problem]
+
+
+def test_the_day_ends_in_the_time_zone_of_the_project(
+    run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    store(data_dir, CRAWLED)
+    monkeypatch.setenv("AGGREGATOR_TIMEZONE", "America/New_York")
+    assert run(*ASK).returncode == 3
+
+
+def test_the_table_says_why(run: CliRunner, data_dir: Path) -> None:
+    store(data_dir, CRAWLED, FAILED)
+    assert "pages are missing" in run(*ASK).stdout
+
+
+def test_a_plain_spider_is_neither_complete_nor_incomplete(
+    run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(health, "load_working_specs", lambda _: {"quay": Spec("quay", is_news=False)})
+    result = run(*ASK, "--format", "json")
+    assert (result.records[0]["complete"], result.returncode) == (None, 0)
+
+
+@pytest.mark.parametrize("arguments", [("soonish",), ("",), ("last week",), ("today", "--tell"), ("today", "--all")])
+def test_bad_input_is_refused(run: CliRunner, data_dir: Path, arguments: tuple[str, ...]) -> None:
+    assert run("health", "--day", *arguments).returncode == 1
