@@ -5,10 +5,10 @@ Both take `denials`, which are further stories of the event that may deny the ch
 
 from collections.abc import Sequence
 
+from aggregator.attribution.outlet_names import outlet_name
 from aggregator.clusters.denials import denies
 from aggregator.digest.edition import BriefEvent, StoryLink
 from aggregator.digest.leads import choose_lead
-from aggregator.digest.outlets import outlet_name
 from aggregator.digest.quotes import choose_quote
 from aggregator.digest.sections import display_title
 from aggregator.model import Story

@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
+from aggregator.attribution.outlet_names import outlet_name
 from aggregator.clusters.citations import choose_citation
 from aggregator.clusters.shown_labels import show_label
 from aggregator.config.translation import gettext, in_quotes, with_colon
-from aggregator.digest.outlets import outlet_name
 from aggregator.model import EVIDENCE_HEADINGS, Citation, Evidence, EvidenceLabel, Story
 from aggregator.ranking.summary import choose_summary
 from aggregator.text.printable import comparison_key

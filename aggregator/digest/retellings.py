@@ -7,7 +7,7 @@ because a single one tells "wins libel case" from "loses libel case".
 from collections.abc import Collection, Iterable, Sequence
 from zoneinfo import ZoneInfo
 
-from aggregator.digest.outlets import outlet_name
+from aggregator.attribution.outlet_names import outlet_name
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.spelling.fold import key

@@ -5,8 +5,8 @@ from collections.abc import Callable, Collection
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from aggregator.attribution.outlet_names import outlet_name
 from aggregator.digest.edition import Comeback, NewName, Trend
-from aggregator.digest.outlets import outlet_name
 from aggregator.digest.sections import StoriesByPerson, count_about, names_by_id, person_name
 from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index, Search

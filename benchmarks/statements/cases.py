@@ -7,13 +7,13 @@ from datetime import UTC, datetime, time, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
 
+from aggregator.attribution.outlet_names import outlet_name
 from aggregator.cli.terminal.formatting import format_shown_label
 from aggregator.clusters.citations import denial_of
 from aggregator.clusters.coverage import Coverage, analyse_coverage
 from aggregator.clusters.denials import denies
 from aggregator.clusters.shown_labels import show_label
 from aggregator.digest.edition import UPDATE_HEADINGS
-from aggregator.digest.outlets import outlet_name
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Story
 from aggregator.people.describe import describe_identity

@@ -7,10 +7,15 @@ import pytest
 
 from aggregator.digest import DigestStore, file_name, render
 from aggregator.digest.formats import FILE_FORMATS
-from aggregator.digest.redaction import redact_digests, redact_edition
+from aggregator.digest.redaction import redact_edition, redact_folder
+from aggregator.digest.tracing import DigestFolder
 from aggregator.errors import BadInput
 from tests.support.digests import DAY, save_digest
 from tests.support.editions import CHANGE, EDITION, ENTRY, LINK
+
+
+def redact_digests(folder, is_unwanted, *, dry_run=False):
+    return redact_folder(DigestFolder(folder), is_unwanted, lambda source: render(source.edition, source.form), dry_run)
 
 
 def is_lead_story(id: str, url: str) -> bool:

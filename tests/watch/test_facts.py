@@ -63,12 +63,12 @@ def test_only_the_keys_of_statements_are_stored(index):
 def test_a_new_statement_replaces_the_headline_of_its_own_story(index):
     facts = find_facts(index, with_evidence(LAWSUIT, "denial", SENTENCE))
     assert [fact.is_headline for fact in facts] == [False, True]
-    assert ReaderKnowledge().new_facts(facts, ()) == facts[:1]
+    assert ReaderKnowledge().new_facts(facts) == facts[:1]
 
 
 def test_the_headline_of_a_known_story_is_not_new():
     knowledge = ReaderKnowledge(stories=frozenset({short_id(LAWSUIT.id)}))
-    assert knowledge.new_facts([headline_fact(LAWSUIT, "port")], ()) == ()
+    assert knowledge.new_facts([headline_fact(LAWSUIT, "port")]) == ()
 
 
 @pytest.mark.parametrize(

@@ -4,12 +4,12 @@ from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import blake2b
 
+from aggregator.attribution.outlet_names import outlet_name
 from aggregator.channels import Channel
 from aggregator.channels.subscriptions import has_unsubscribed
 from aggregator.digest import CreditedQuote, Edition, ItemUpdate, LaterHeadline, StoryLink
 from aggregator.digest.editing import apply_stored_edits, event_stories
 from aggregator.digest.edits import DigestEdits, load_edits
-from aggregator.digest.outlets import outlet_name
 from aggregator.digest.sections import display_title
 from aggregator.digest.updates import update_edition
 from aggregator.service.context import AppContext
