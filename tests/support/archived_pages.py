@@ -19,7 +19,7 @@ def make_replay_config(folder: Path) -> Config:
         update={
             "index": f"embedded:{folder / 'index'}",
             "archive_dir": folder / "archive",
-            "read_stages": ("tests.support.faulty_stages.FaultyStage", "pipelines.fingerprint.Fingerprint"),
+            "read_stages": ("tests.support.faulty_stages.FaultyStage", "pipelines.dedupe.Dedupe"),
             "read_processes": 1,
             "duplicate_min_words": 3,
         }

@@ -167,7 +167,7 @@ class WorkerCluster:
             "DOWNLOAD_DELAY": str(DELAY_S),
             "CONCURRENT_REQUESTS_PER_DOMAIN": "1",
             "AUTOTHROTTLE_ENABLED": "false",
-            "READ_STAGES": "tests.support.faulty_stages.FaultyStage,pipelines.fingerprint.Fingerprint",
+            "READ_STAGES": "tests.support.faulty_stages.FaultyStage,pipelines.dedupe.Dedupe",
             "READ_PROCESSES": "1",
             "RECHECK_AGES_H": "9000",
             "CRAWLS_A_DAY": "1",
