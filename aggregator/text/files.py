@@ -149,7 +149,8 @@ def readable_file(path: Path) -> Iterator[Path]:
                 is_compressed = file.read(len(GZIP_MAGIC)) == GZIP_MAGIC
             if is_compressed:
                 compressed = path
-                path = Path(folder, path.name.removesuffix(GZIP_SUFFIX) or "content")
+                path = Path(folder, "unpacked", path.name.removesuffix(GZIP_SUFFIX) or "content")
+                path.parent.mkdir()  # or the copy of standard input would be overwritten before it is read
                 with gzip.open(compressed) as content, path.open("wb") as file:
                     shutil.copyfileobj(content, file)
         except (OSError, EOFError) as error:
