@@ -3,11 +3,12 @@
 from aggregator.errors import AggregatorError
 from aggregator.programs.news import Celebrity, Event, NewsIndex, open
 from aggregator.programs.reading import Tag, read, tag
-from aggregator.programs.story import Stories, Story, frame
+from aggregator.programs.story import Change, Stories, Story, frame
 
 __all__ = [
     "AggregatorError",
     "Celebrity",
+    "Change",
     "Event",
     "NewsIndex",
     "Stories",

@@ -113,6 +113,19 @@ class Stories(Sequence[Story]):
         return f"{cards}<small>{len(self.found):,} of {self.total:,} stories</small>"
 
 
+@dataclass(frozen=True, slots=True)
+class Change:
+    """What a copy of the stories must do about one id.
+
+    story: the story to store under the id, or None if the id must be deleted.
+    checksum: store it with the story, and pass it to `changes` next time. It is empty for a deletion.
+    """
+
+    id: str
+    story: Story | None
+    checksum: str
+
+
 class SupportsToDict(Protocol):
     """Anything that can be converted to JSON values."""
 

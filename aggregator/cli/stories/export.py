@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import ExitStack
 from datetime import date, time
 from itertools import chain
 from pathlib import Path
@@ -10,15 +11,16 @@ from typing import Annotated, Literal, get_args
 import typer
 
 from aggregator.cli.arguments.names import PersonLookup
-from aggregator.cli.arguments.options import Celebrities, Since, Sites, Until
+from aggregator.cli.arguments.options import Celebrities, Since, Sites, Until, Yes
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
 from aggregator.cli.terminal.formatting import pluralize
-from aggregator.cli.terminal.output import print_message, spinner, write_stdout
+from aggregator.cli.terminal.output import ask_confirmation, print_message, spinner, write_stdout
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.model import Story
 from aggregator.pipeline import exports
+from aggregator.pipeline.change_folder import write_changes
 from aggregator.text.days import Clock, parse_iso_datetime
 from aggregator.text.files import GZIP_SUFFIX, save
 from aggregator.text.spreadsheet import MAX_CELL_CHARS, build_workbook
@@ -52,23 +54,42 @@ def export_stories(
     excel: Annotated[
         bool, typer.Option("--excel", help="Start a CSV file with a byte order mark, so that Excel reads it as UTF-8.")
     ] = False,
+    changes: Annotated[
+        Path | None,
+        typer.Option(
+            "--changes",
+            metavar="DIR",
+            help="Add a file to DIR with what has changed since the last run.",
+        ),
+    ] = None,
+    yes: Yes = False,
 ) -> None:
     """Export stories as JSON Lines, JSON, CSV, TSV or an Excel workbook.
 
     Stories are written oldest first. Duplicates are included, with the id of their original.
     `aggregator index add FILE` imports any of these formats.
 
+    --changes keeps a copy up to date. Each run adds a numbered file of JSON Lines or CSV, and the files, applied in
+    order, give the full export. It asks before it deletes more than half of the copy.
+
     Examples:
 
         aggregator export --since "2 weeks ago" --out stories.jsonl
 
         aggregator export --celebrity "Taylor Swift" --out swift.xlsx
+
+        aggregator export --changes var/changes
     """
+    selection = Selection(celebrities or (), sites or (), since=since, until=until)
+    if changes is not None:
+        if out or excel:
+            raise BadInput("--changes names its own files, which are for programs; leave out --out and --excel")
+        _export_changes(selection, changes, output_format or "jsonl", assume_yes=yes)
+        return
     if out == STDOUT:
         out = None
     output_format = output_format or _format_from_extension(out)
     config = Config.load()
-    selection = Selection(celebrities or (), sites or (), since=since, until=until)
     with open_project_index(config) as index:
         query = selection.to_query(PersonLookup(config), Clock.of(config.timezone), index)
         is_table = output_format not in ("jsonl", "json")  # whose columns must be known before its first row
@@ -84,6 +105,29 @@ def export_stories(
         if not stories.count:
             for line in selection.explain_no_results(index, config):
                 print_message(line)
+
+
+def _export_changes(selection: Selection, folder: Path, output_format: ExportFormat, *, assume_yes: bool) -> None:
+    if selection.since is not None or selection.until is not None:
+        raise BadInput(
+            "--changes cannot be used with --since or --until, because it would delete the stories that leave the "
+            "period; filter by date in your copy"
+        )
+    if output_format != "jsonl" and output_format != "csv":
+        raise BadInput(f"--changes cannot write {output_format}; use --format jsonl or --format csv")
+    if folder == STDOUT:
+        raise BadInput("--changes cannot write to stdout, because it keeps its state beside its files; give a folder")
+    config = Config.load()
+    with open_project_index(config) as index, ExitStack() as progress:
+
+        def confirm(question: str) -> None:
+            progress.close()  # the spinner would overwrite the question
+            ask_confirmation(question, assume_yes)
+
+        query = selection.to_query(PersonLookup(config), Clock.of(config.timezone), index)
+        progress.enter_context(spinner("comparing stories"))
+        file = write_changes(index, query, folder, output_format, confirm)
+    print_message(f"wrote {file.path}: {file.stories:,} new or changed, {file.deleted:,} deleted")
 
 
 class StoryCounter:
