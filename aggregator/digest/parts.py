@@ -102,7 +102,7 @@ class Arrangement:
     """What the templates show of an edition, in the current language. Its corrections and removals follow the parts.
 
     size: how much the digest has, such as "7 events". It is empty if it has nothing. minutes: its reading time.
-    closing: the sentences with the names of those who have no item.
+    closing: the sentences with the names of those who have no item, and of the outlets that could not be read.
     """
 
     parts: tuple[DigestPart, ...]

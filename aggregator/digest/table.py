@@ -20,6 +20,7 @@ from aggregator.digest.edition import (
     updates_of,
 )
 from aggregator.digest.quotes import CreditedQuote
+from aggregator.digest.unread_outlets import describe_unread_outlets
 from aggregator.text.printable import sanitize
 from aggregator.text.spreadsheet import escape_formula
 
@@ -39,8 +40,9 @@ def render_csv(edition: Edition) -> str:
     columns = COLUMNS + PERSON_COLUMNS if edition.is_complete else COLUMNS
     writer = csv.DictWriter(output, columns, quoting=csv.QUOTE_ALL)
     writer.writeheader()
+    note = " ".join(filter(None, (edition.editor_note, describe_unread_outlets(edition))))
     for row in _list_rows(edition):
-        cells = row | {"day": edition.day.isoformat(), "digest_note": edition.editor_note}
+        cells = row | {"day": edition.day.isoformat(), "digest_note": note}
         writer.writerow({column: escape_formula(sanitize(text)) for column, text in cells.items()})
     return output.getvalue()
 
