@@ -19,6 +19,7 @@ from aggregator.sites.url_input import NamedUrl, find_urls
 from aggregator.spiders.discovery.credentials import strip_credentials
 from aggregator.text import tables, workbook
 from aggregator.text.encodings import detect_encoding
+from aggregator.text.sheets import describe_unread_sheets, has_text
 
 FEED_HEADERS = ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom")  # these say that a URL is a feed
 COLUMNS = {  # the accepted headers of each column
@@ -71,7 +72,7 @@ def _read_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]
     try:
         yield from _table_entries(path, warn)
     except BadInput:
-        lines = _read_lines(path)
+        lines = _read_lines(path, warn)
         has_urls = any(next(find_urls(line), None) for _, line in lines)
         if not has_urls:
             raise
@@ -102,15 +103,24 @@ def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:
             yield _Entry(line_number, line, link, is_feed_title=is_markup)
 
 
-def _read_lines(path: Path) -> list[tuple[int, str]]:
+def _read_lines(path: Path, warn: Callable[[str], object]) -> list[tuple[int, str]]:
     """The numbered lines, without blank lines and comments. A spreadsheet row counts as one line."""
     with path.open("rb") as file:
         is_workbook = file.read(4) == tables.ZIP_MAGIC
     if is_workbook:
-        with workbook.open_sheets(path) as sheets:
-            lines = [(number, " | ".join(filter(None, row))) for sheet in sheets for number, row in enumerate(sheet, 1)]
+        lines = list(_read_workbook_lines(path, warn))
     else:
         encoding = detect_encoding(path)
         lines = list(enumerate(path.read_text(encoding.charset, encoding.errors).splitlines(), 1))
     stripped_lines = ((number, line.strip()) for number, line in lines)
     return [(number, line) for number, line in stripped_lines if line and not line.startswith("#")]
+
+
+def _read_workbook_lines(path: Path, warn: Callable[[str], object]) -> Iterator[tuple[int, str]]:
+    """Yield the number and the text of each row that has any, from all visible sheets."""
+    with workbook.open_sheets(path) as sheets:
+        if hidden := [sheet for sheet in sheets if sheet.is_hidden and any(map(has_text, sheet))]:
+            warn(describe_unread_sheets(hidden))
+        for sheet in sheets:
+            if not sheet.is_hidden:
+                yield from ((number, " | ".join(filter(None, row))) for number, row in enumerate(sheet, 1) if any(row))

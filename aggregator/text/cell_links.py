@@ -1,10 +1,10 @@
-"""The links in the cells of a workbook. openpyxl only reads them if it loads every cell into memory."""
+"""The links and merged cells of a workbook. openpyxl only reads them if it loads every cell into memory."""
 
 import posixpath
 import re
 from collections.abc import Iterator
-from pathlib import Path
-from typing import Self
+from dataclasses import dataclass, field
+from typing import IO, Self
 from zipfile import ZipFile
 
 from lxml import etree
@@ -12,6 +12,14 @@ from lxml import etree
 CellLinks = dict[str, str]  # the target of each cell that has one, by its reference, such as "B2"
 
 _HYPERLINK_FORMULA = re.compile(r'\s*HYPERLINK\(\s*"([^"]+)"\s*[,;)]', re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class SheetDetails:
+    """What the XML of a sheet says besides the values of its cells. merged_ranges: such as "C2:C4"."""
+
+    links: CellLinks = field(default_factory=dict)
+    merged_ranges: list[str] = field(default_factory=list)
 
 
 class LinkedText(str):
@@ -33,24 +41,27 @@ def with_link(text: str, target: str | None) -> str:
     return text
 
 
-def read_links(path: Path) -> dict[str, CellLinks]:
-    """The links of each sheet of an .xlsx file, by its name. Raises BadZipFile, KeyError or XMLSyntaxError."""
-    with ZipFile(path) as file:
+def read_sheet_details(book: IO[bytes]) -> dict[str, SheetDetails]:
+    """The details of each sheet of an .xlsx file, by its name. Raises BadZipFile, KeyError or XMLSyntaxError."""
+    with ZipFile(book) as file:
         workbook = next((name for name in file.namelist() if name.endswith("/workbook.xml")), None)
         if workbook is None:
             return {}
         targets = _relationships(file, workbook)
-        links = {}
+        details = {}
         for sheet in _elements(file, workbook, "sheet"):
             part = posixpath.join("/", posixpath.dirname(workbook), targets[_relationship_id(sheet)])
-            links[sheet.get("name", "")] = _sheet_links(file, posixpath.normpath(part).lstrip("/"))
-        return links
+            details[sheet.get("name", "")] = _read_details(file, posixpath.normpath(part).lstrip("/"))
+        return details
 
 
-def _sheet_links(file: ZipFile, part: str) -> CellLinks:
+def _read_details(file: ZipFile, part: str) -> SheetDetails:
     targets = _relationships(file, part)
     links = {}
-    for element in _elements(file, part, "row", "hyperlink"):
+    merged_ranges = []
+    for element in _elements(file, part, "row", "hyperlink", "mergeCell"):
+        if etree.QName(element).localname == "mergeCell":
+            merged_ranges.append(element.get("ref", ""))
         for formula in element.iter("{*}f"):
             cell = formula.getparent()
             if cell is not None and (match := _HYPERLINK_FORMULA.match(formula.text or "")):
@@ -58,7 +69,7 @@ def _sheet_links(file: ZipFile, part: str) -> CellLinks:
         if target := targets.get(_relationship_id(element)):
             first_cell = element.get("ref", "").partition(":")[0]  # a range is a merged cell
             links[first_cell] = target
-    return links
+    return SheetDetails(links, merged_ranges)
 
 
 def _relationships(file: ZipFile, part: str) -> dict[str, str]:

@@ -3,7 +3,6 @@
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager
-from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryFile
 from typing import IO
@@ -13,6 +12,7 @@ from lxml import etree
 
 from aggregator.errors import BadInput
 from aggregator.text.cell_links import LinkedText, with_link
+from aggregator.text.sheets import MergedCell, Sheet
 
 MIME_TYPE = b"application/vnd.oasis.opendocument.spreadsheet"
 MAX_CONTENT_BYTES = 256 << 20  # of the unpacked XML of all sheets
@@ -22,6 +22,11 @@ _SHEET, _ROW = f"{_TABLE}table", f"{_TABLE}table-row"
 _OFFICE = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
 _LINK_TARGET = "{http://www.w3.org/1999/xlink}href"
 _TEXT = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
+_STYLE = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"
+_SHEET_PROPERTIES = f"{_STYLE}table-properties"
+# Comments and drawings are stored inside the cell to which they are attached.
+_ATTACHMENTS = (f"{_OFFICE}annotation", "{urn:oasis:names:tc:opendocument:xmlns:drawing:1.0}*")
+_WHITE_SPACE = {f"{_TEXT}line-break": "\n", f"{_TEXT}tab": "\t", f"{_TEXT}s": " "}
 
 
 def is_spreadsheet(path: Path) -> bool:
@@ -34,8 +39,8 @@ def is_spreadsheet(path: Path) -> bool:
 
 
 @contextmanager
-def stream_sheets(path: Path) -> Iterator[list[Iterator[list[str]]]]:
-    """For each sheet, an iterator over its rows as text. Only one row at a time is in memory.
+def stream_sheets(path: Path) -> Iterator[list[Sheet]]:
+    """Open all sheets. Only one row at a time is in memory.
 
     All sheets are in one XML file. It is parsed once, into a temporary file, so that the sheets can be read in any
     order, and so that damage is found before the first row is used.
@@ -48,37 +53,60 @@ def stream_sheets(path: Path) -> Iterator[list[Iterator[list[str]]]]:
                 "save it as .xlsx or CSV"
             )
         with file.open("content.xml") as content:  # read in pieces, so that unpacking stops at the declared size
-            sheet_ends = _spool_rows(content, spool)
-        yield [_read_spooled_rows(spool, start, end) for start, end in pairwise((0, *sheet_ends))]
+            sheets = list(_spool_sheets(content, spool))
+        yield sheets
 
 
-def _spool_rows(content: IO[bytes], spool: IO[bytes]) -> list[int]:
-    """Write each row as a line of JSON, and return the offset at which each sheet ends."""
-    sheet_ends = []
+def _spool_sheets(content: IO[bytes], spool: IO[bytes]) -> Iterator[Sheet]:
+    """Write each row as a line of JSON, and yield the sheets, which can be read once all are written."""
+    hidden_styles = set()
+    merged_cells: list[MergedCell] = []
+    start, line = 0, 1
+    for element in _stream_elements(content):
+        if element.tag == _ROW:
+            cells = [_encode_cell(cell) for cell in element]
+            row_count = _repeat_count(element, "rows", is_empty=not any(text for text, _, _ in cells))
+            spool.write(json.dumps((cells, row_count), ensure_ascii=False).encode() + b"\n")
+            merged_cells += _find_merged_cells(element, [count for _, _, count in cells], line)
+            line += row_count
+        elif element.tag == _SHEET:
+            rows = _read_spooled_rows(spool, start, spool.tell())
+            is_hidden = element.get(f"{_TABLE}style-name", "") in hidden_styles
+            yield Sheet(element.get(f"{_TABLE}name", ""), rows, merged_cells, is_hidden)
+            start, line, merged_cells = spool.tell(), 1, []
+        elif element.get(f"{_TABLE}display") == "false":
+            style = next(element.iterancestors())
+            hidden_styles.add(style.get(f"{_STYLE}name"))
+
+
+def _stream_elements(content: IO[bytes]) -> Iterator[etree._Element]:
+    """Yield each row, sheet and style of a sheet when it ends, and free it afterwards."""
+    tags = (_SHEET, _ROW, _SHEET_PROPERTIES)
     # huge_tree allows cells of over 10 MB.
-    events = etree.iterparse(content, tag=(_SHEET, _ROW), resolve_entities=False, no_network=True, huge_tree=True)
-    for _, element in events:
+    for _, element in etree.iterparse(content, tag=tags, resolve_entities=False, no_network=True, huge_tree=True):
         if next(element.iterancestors(_ROW), None) is not None:
             continue  # a table inside a cell is a part of that cell's text
-        if element.tag == _SHEET:
-            sheet_ends.append(spool.tell())
-        else:
-            spool.write(_encode_row(element))
+        yield element
         element.clear()
         parent = element.getparent()
         while parent is not None and element.getprevious() is not None:
             del parent[0]
-    return sheet_ends
 
 
-def _encode_row(row: etree._Element) -> bytes:
-    cells = []
-    for cell in row:
-        text = _cell_text(cell)
-        target = text.target if isinstance(text, LinkedText) else None
-        cells.append((text, target, _repeat_count(cell, "columns", is_empty=not text)))
-    row_count = _repeat_count(row, "rows", is_empty=not any(text for text, _, _ in cells))
-    return json.dumps((cells, row_count), ensure_ascii=False).encode() + b"\n"
+def _encode_cell(cell: etree._Element) -> tuple[str, str | None, int]:
+    """Return the text of a cell, the target of its link, and the number of columns that repeat it."""
+    text = _cell_text(cell)
+    target = text.target if isinstance(text, LinkedText) else None
+    return text, target, _repeat_count(cell, "columns", is_empty=not text)
+
+
+def _find_merged_cells(row: etree._Element, repeat_counts: list[int], line: int) -> Iterator[MergedCell]:
+    position = 0
+    for cell, count in zip(row, repeat_counts, strict=True):
+        height = int(cell.get(f"{_TABLE}number-rows-spanned") or 1)
+        if height > 1:
+            yield MergedCell(line, line + height - 1, position)
+        position += count
 
 
 def _read_spooled_rows(spool: IO[bytes], offset: int, end: int) -> Iterator[list[str]]:
@@ -105,5 +133,10 @@ def _cell_text(cell: etree._Element) -> str:
     value = cell.get(f"{_OFFICE}date-value") or cell.get(f"{_OFFICE}value")
     if value:
         return value.replace("T", " ").removesuffix(" 00:00:00").removesuffix(".0")
+    if not len(cell):
+        return ""
+    etree.strip_elements(cell, *_ATTACHMENTS, with_tail=False)
+    for space in cell.iter(*_WHITE_SPACE):
+        space.text = _WHITE_SPACE[str(space.tag)]
     text = "\n".join("".join(map(str, paragraph.itertext())) for paragraph in cell.iter(f"{_TEXT}p"))
     return with_link(text, next((link.get(_LINK_TARGET) for link in cell.iter(f"{_TEXT}a")), None))

@@ -21,10 +21,10 @@ from aggregator.text.cell_links import LinkedText
 from aggregator.text.csv_rows import split_rows
 from aggregator.text.encodings import detect_encoding
 from aggregator.text.files import readable_file
+from aggregator.text.sheets import NumberedRow, Sheet, describe_unread_sheets, fill_merged_cells, has_text
 
 Columns = Mapping[str, Sequence[str]]  # for each field, the names that its column may have, the preferred one first
 Warn = Callable[[str], object]
-_NumberedRow = tuple[int, list[str]]
 
 SEPARATORS = (",", ";", "\t", "|")
 HEADER_SEARCH_ROWS = 30  # above the header
@@ -59,6 +59,7 @@ class Row:
     line: its number in the file or sheet, from 1. fields: the non-empty values of each field, that of the preferred
     column first. error: why the row cannot be read; empty if it can. links: for a field whose cell in a workbook is a
     link, its target. cells: the text of every column, known or not, by its name in the header.
+    sheet: the name of its sheet, if several are read.
     """
 
     line: int
@@ -66,6 +67,12 @@ class Row:
     error: str = ""
     links: Mapping[str, str] = dataclasses.field(default_factory=dict)
     cells: Mapping[str, str] = dataclasses.field(default_factory=dict, compare=False)
+    sheet: str = ""
+
+    @property
+    def place(self) -> str:
+        """Where the row is, for a message."""
+        return f"line {self.line} of the sheet {self.sheet[:60]!r}" if self.sheet else f"line {self.line}"
 
     def text(self, field: str) -> str:
         """The first value of a field; empty if it has none."""
@@ -85,31 +92,63 @@ class _Header:
         return {field for _, field in self.matches.values()}
 
     @property
+    def normalized_names(self) -> set[str]:
+        return set(map(normalize_column_name, self.names)) - {""}
+
+    @property
     def score(self) -> tuple[int, int, int]:
         """More fields win, then more columns, then the earlier row."""
         return len(self.fields), len(self.names), -self.line
 
 
+@dataclass(frozen=True, slots=True)
+class _Table:
+    """A CSV file or a sheet. rows: all of them, including the header and those above it."""
+
+    header: _Header
+    rows: Iterable[NumberedRow]
+    sheet: Sheet | None = None
+
+
 def read_table(
-    path: Path, columns: Columns, required: Sequence[str], warn: Warn = lambda message: None
+    path: Path,
+    columns: Columns,
+    required: Sequence[str],
+    warn: Warn = lambda message: None,
+    *,
+    all_sheets: bool = False,
 ) -> Iterator[Row]:
     """Stream the rows of a table; the file may have any length.
 
     required: the table must have at least one of these fields, or BadInput is raised.
     warn: is called with a message for each assumption about the file.
+    all_sheets: whether to read every visible sheet that has the same header, in any order of columns. That is no
+    default, because the next sheet may be "Former clients".
     """
-    with readable_file(path) as path, _open_table(path, columns, warn) as (header, rows):
-        _check_required_columns(path, header, columns, required)
-        unused = [name for n, name in enumerate(header.names) if name.strip() and n not in header.matches]
+    with readable_file(path) as path, _open_tables(path, columns, warn) as tables:
+        best = _choose_table(tables)
+        _check_required_columns(path, best.header, columns, required)
+        unused = [name for n, name in enumerate(best.header.names) if name.strip() and n not in best.header.matches]
         if unused:
             warn(f"columns that are not used: {', '.join(unused[:10])}")
-        yield from _build_rows(header, (row for row in rows if row[0] > header.line))
+        chosen = [table for table in tables if _is_continuation(table, best)] if all_sheets else [best]
+        _report_unread_sheets(tables, chosen, warn)
+        for table in chosen:
+            rows = _build_rows(table.header, _read_body(table))
+            if table.sheet and len(chosen) > 1:
+                rows = (dataclasses.replace(row, sheet=table.sheet.name) for row in rows)
+            yield from rows
 
 
-def read_cells(path: Path) -> Iterator[tuple[int, list[str]]]:
-    """Stream the number and the non-empty cells of each row of a table that has no header. Raises BadInput."""
-    with readable_file(path) as path, _open_table(path, {}, lambda message: None) as (_, rows):
-        for line, cells in rows:
+def read_cells(path: Path, warn: Warn = lambda message: None) -> Iterator[tuple[int, list[str]]]:
+    """Stream the number and the non-empty cells of each row of a table that has no header. Raises BadInput.
+
+    warn: is called with the note about the sheets that are left out.
+    """
+    with readable_file(path) as path, _open_tables(path, {}, lambda message: None) as tables:
+        best = _choose_table(tables)
+        _report_unread_sheets(tables, [best], warn)
+        for line, cells in best.rows:
             if cells and cells[0].startswith(_ERROR_PREFIX):
                 raise BadInput(f"{str(path)!r}: line {line} {cells[0].removeprefix(_ERROR_PREFIX)}")
             yield line, [text for text in map(_clean_cell, cells) if text]
@@ -145,13 +184,43 @@ def map_fields(record: Mapping[str, str], columns: Columns) -> dict[str, tuple[s
 
 
 @contextmanager
-def _open_table(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Header, Iterable[_NumberedRow]]]:
+def _open_tables(path: Path, columns: Columns, warn: Warn) -> Iterator[list[_Table]]:
     try:
         open_format = _open_workbook if _is_workbook(path) else _open_csv
-        with open_format(path, columns, warn) as table:
-            yield table
+        with open_format(path, columns, warn) as tables:
+            yield tables
     except OSError as error:
         raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); check the file name") from error
+
+
+def _choose_table(tables: Iterable[_Table]) -> _Table:
+    """Return the first visible table with the best header."""
+    return max(
+        filter(_is_visible, tables), key=lambda table: table.header.score, default=_Table(_Header(0, (), {}), ())
+    )
+
+
+def _is_visible(table: _Table) -> bool:
+    return table.sheet is None or not table.sheet.is_hidden
+
+
+def _is_continuation(table: _Table, first: _Table) -> bool:
+    """Return whether a table is visible, and has the same columns as the first."""
+    return _is_visible(table) and table.header.normalized_names == first.header.normalized_names
+
+
+def _report_unread_sheets(tables: Iterable[_Table], chosen: Sequence[_Table], warn: Warn) -> None:
+    """Name the other sheets, unless they are empty. Their rows are consumed."""
+    others = (table for table in tables if table not in chosen)
+    unread = [table.sheet for table in others if table.sheet and any(has_text(cells) for _, cells in table.rows)]
+    if unread:
+        warn(describe_unread_sheets(unread))
+
+
+def _read_body(table: _Table) -> Iterator[NumberedRow]:
+    """Return the rows below the header."""
+    rows = (row for row in table.rows if row[0] > table.header.line)
+    return fill_merged_cells(rows, table.sheet.merged_cells) if table.sheet else rows
 
 
 def _is_workbook(path: Path) -> bool:
@@ -165,8 +234,8 @@ def _is_workbook(path: Path) -> bool:
 
 
 @contextmanager
-def _open_csv(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Header, Iterable[_NumberedRow]]]:
-    """The header and all rows, split by the separator that gives the best header."""
+def _open_csv(path: Path, columns: Columns, warn: Warn) -> Iterator[list[_Table]]:
+    """The one table of the file, split by the separator that gives the best header."""
     encoding = detect_encoding(path)
     if encoding.warning:
         warn(encoding.warning)
@@ -176,7 +245,7 @@ def _open_csv(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Heade
         headers = {separator: _find_header(_parse_csv(first_lines, separator), columns) for separator in SEPARATORS}
         best = max(SEPARATORS, key=lambda separator: headers[separator].score)
         file.seek(0)
-        yield headers[best], _parse_csv(_read_lines(file), best)
+        yield [_Table(headers[best], _parse_csv(_read_lines(file), best))]
 
 
 def _read_lines(file: TextIO) -> Iterator[str]:
@@ -188,7 +257,7 @@ def _read_lines(file: TextIO) -> Iterator[str]:
             line = file.readline(MAX_CELL_CHARS + 1)
 
 
-def _parse_csv(lines: Iterable[str], separator: str) -> Iterator[_NumberedRow]:
+def _parse_csv(lines: Iterable[str], separator: str) -> Iterator[NumberedRow]:
     """The rows, each with the number of its last line."""
     for line, row in split_rows(lines, separator):
         if isinstance(row, str):
@@ -210,24 +279,24 @@ def _clean_line(line: str) -> str:
 
 
 @contextmanager
-def _open_workbook(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Header, Iterable[_NumberedRow]]]:
-    """The header and all rows of the sheet with the best header."""
+def _open_workbook(path: Path, columns: Columns, warn: Warn) -> Iterator[list[_Table]]:
+    """The table of each sheet."""
     from aggregator.text.workbook import open_sheets  # openpyxl is slow to import, and CSV doesn't need it
 
     with open_sheets(path, MAX_CELL_CHARS) as sheets:
-        best_header = _Header(0, (), {})
-        best_rows: Iterable[_NumberedRow] = ()
-        for sheet in sheets:
-            rows = enumerate(sheet, 1)
-            first_rows = list(islice(rows, HEADER_SEARCH_ROWS + 1))
-            header = _find_header(first_rows, columns)
-            if header.score > best_header.score:
-                best_header, best_rows = header, chain(first_rows, rows)
-        width = len(best_header.names)  # further cells are notes: unlike in CSV, they can't result from bad quoting
-        yield best_header, ((line, cells[:width]) for line, cells in best_rows)
+        yield [_open_sheet(sheet, columns) for sheet in sheets]
 
 
-def _find_header(rows: Iterable[_NumberedRow], columns: Columns) -> _Header:
+def _open_sheet(sheet: Sheet, columns: Columns) -> _Table:
+    rows = enumerate(sheet, 1)
+    first_rows = list(islice(rows, HEADER_SEARCH_ROWS + 1))
+    header = _find_header(first_rows, columns)
+    # Further cells are notes: unlike in CSV, they can't result from bad quoting.
+    width = len(header.names) or None
+    return _Table(header, ((line, cells[:width]) for line, cells in chain(first_rows, rows)), sheet)
+
+
+def _find_header(rows: Iterable[NumberedRow], columns: Columns) -> _Header:
     """The row that names the most fields; the first row if none names any."""
     fields_by_name = {
         normalize_column_name(name): (rank, field)
@@ -256,7 +325,7 @@ def _check_required_columns(path: Path, header: _Header, columns: Columns, requi
     )
 
 
-def _build_rows(header: _Header, rows: Iterable[_NumberedRow]) -> Iterator[Row]:
+def _build_rows(header: _Header, rows: Iterable[NumberedRow]) -> Iterator[Row]:
     width = len(header.names)
     positions = sorted(header.matches, key=lambda position: (header.matches[position][0], position))
     for line, cells in rows:
@@ -264,9 +333,9 @@ def _build_rows(header: _Header, rows: Iterable[_NumberedRow]) -> Iterator[Row]:
             yield Row(line, {}, cells[0].removeprefix(_ERROR_PREFIX))
         elif any(len(cell) > MAX_CELL_CHARS for cell in cells):
             yield Row(line, {}, _describe_limit())
-        elif any(cell.strip() for cell in cells[width:]):
+        elif has_text(cells[width:]):
             yield Row(line, {}, f"has {len(cells)} columns, not {width}; quote any text that contains the separator")
-        elif any(cell.strip() for cell in cells):
+        elif has_text(cells):
             fields: dict[str, tuple[str, ...]] = {}
             links: dict[str, str] = {}
             for position in positions:

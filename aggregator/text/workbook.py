@@ -1,33 +1,38 @@
 """Reads the sheets of an Excel or OpenDocument workbook."""
 
 import errno
+import re
 import warnings
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, closing, contextmanager
 from datetime import datetime, time
 from functools import partial
 from pathlib import Path
-from tempfile import gettempdir
-from typing import Any
-from zipfile import BadZipFile, ZipFile
+from tempfile import TemporaryFile, gettempdir
+from typing import IO, Any
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile
 
 from lxml.etree import XMLSyntaxError
 from openpyxl import load_workbook
-from openpyxl.utils import get_column_letter
+from openpyxl.utils import get_column_letter, range_boundaries
 from openpyxl.utils.exceptions import InvalidFileException
 
 from aggregator.errors import BadInput
 from aggregator.text import opendocument
-from aggregator.text.cell_links import CellLinks, read_links, with_link
+from aggregator.text.cell_links import CellLinks, SheetDetails, read_sheet_details, with_link
+from aggregator.text.sheets import Cells, MergedCell, Sheet
 
-Cells = list[str]
 CHUNK_BYTES = 1 << 16
+# A row that states its number, and has no cell or only cells without a value.
+_EMPTY_ROW = re.compile(
+    rb'<(?P<prefix>\w+:|)row(?=[^<>]* r=")[^<>]*(?:/>|>(?:\s*<(?P=prefix)c\b[^<>]*/>)*\s*</(?P=prefix)row>)'
+)
 
 
 @contextmanager
-def open_sheets(path: Path, max_text_bytes: int | None = None) -> Iterator[list[Iterator[Cells]]]:
-    """For each visible sheet, an iterator over its rows as text. A link is a LinkedText. Raises BadInput.
+def open_sheets(path: Path, max_text_bytes: int | None = None) -> Iterator[list[Sheet]]:
+    """Open all sheets, including the hidden ones. A link is a LinkedText. Raises BadInput.
 
     max_text_bytes: a workbook with a longer text is refused before it is parsed.
     """
@@ -47,13 +52,37 @@ def open_sheets(path: Path, max_text_bytes: int | None = None) -> Iterator[list[
 
 
 @contextmanager
-def _stream_excel_sheets(path: Path) -> Iterator[list[Iterator[Cells]]]:
-    with warnings.catch_warnings(action="ignore"):  # about styles and validation rules, which we don't read
-        book = load_workbook(path, read_only=True, data_only=True)
-    with closing(book):
-        visible = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
-        links = read_links(path)
-        yield [_read_rows(sheet, links.get(sheet.title, {})) for sheet in visible]
+def _stream_excel_sheets(path: Path) -> Iterator[list[Sheet]]:
+    with TemporaryFile() as copy:
+        _copy_without_empty_rows(path, copy)
+        details = read_sheet_details(copy)
+        with warnings.catch_warnings(action="ignore"):  # about styles and validation rules, which we don't read
+            book = load_workbook(copy, read_only=True, data_only=True)
+        with closing(book):
+            yield [_build_sheet(sheet, details.get(sheet.title, SheetDetails())) for sheet in book.worksheets]
+
+
+def _copy_without_empty_rows(path: Path, target: IO[bytes]) -> None:
+    """Copy a workbook for openpyxl, which keeps the height and style of every row in memory, even when it streams.
+
+    A sheet in which all rows were formatted lists a million. One that straddles two chunks stays, which is harmless.
+    """
+    with ZipFile(path) as book, ZipFile(target, "w", ZIP_DEFLATED, compresslevel=1) as copy:
+        for name in dict.fromkeys(book.namelist()):
+            with book.open(name) as part, copy.open(name, "w", force_zip64=True) as copied_part:
+                for chunk in iter(partial(part.read, CHUNK_BYTES), b""):
+                    copied_part.write(_EMPTY_ROW.sub(b"", chunk))
+
+
+def _build_sheet(sheet: Any, details: SheetDetails) -> Sheet:
+    merged_cells = list(_parse_merged_cells(details.merged_ranges))
+    return Sheet(sheet.title, _read_rows(sheet, details.links), merged_cells, sheet.sheet_state != "visible")
+
+
+def _parse_merged_cells(ranges: Iterable[str]) -> Iterator[MergedCell]:
+    for first_column, first_row, _, last_row in map(range_boundaries, ranges):
+        if first_column and first_row and last_row and last_row > first_row:
+            yield MergedCell(first_row, last_row, first_column - 1)
 
 
 def _check_text_lengths(path: Path, max_bytes: int) -> None:

@@ -30,7 +30,7 @@ def read_names(path: Path, warn: tables.Warn, known_names: Container[str] = ()) 
 
     known_names: folded names that are no heading, even if they are ordinary words.
     """
-    for position, (line, cells) in enumerate(_read_lines(path)):
+    for position, (line, cells) in enumerate(_read_lines(path, warn)):
         name = ", ".join(cells)
         if position == 0 and key(name) not in known_names and _is_heading(name):
             warn(f"line {line} was taken as a heading: {name[:80]!r}. If it is a name, write the header name above it")
@@ -43,8 +43,8 @@ def read_names(path: Path, warn: tables.Warn, known_names: Container[str] = ()) 
             yield tables.Row(line, {}, f"is not just a name: {name[:80]!r}")
 
 
-def _read_lines(path: Path) -> Iterator[tuple[int, list[str]]]:
-    for line, cells in tables.read_cells(path):
+def _read_lines(path: Path, warn: tables.Warn = lambda message: None) -> Iterator[tuple[int, list[str]]]:
+    for line, cells in tables.read_cells(path, warn):
         if cells and not cells[0].startswith("#"):
             yield line, [_LIST_MARK.sub("", cells[0]), *cells[1:]]
 
