@@ -14,6 +14,7 @@ from aggregator.people.gazetteer.entry import OTHER_OCCUPATION, PRIVATE
 from aggregator.people.gazetteer.imports import plain_lists
 from aggregator.people.gazetteer.imports.columns import COLUMNS
 from aggregator.people.gazetteer.imports.occupations import normalize_occupations
+from aggregator.people.gazetteer.imports.plain_names import is_honour
 from aggregator.people.spelling.fold import key
 from aggregator.text import tables
 from aggregator.text.encodings import detect_encoding
@@ -103,7 +104,7 @@ def read_rows(
 
 def _read_table_or_list(path: Path, warn: tables.Warn, known_names: Container[str]) -> Iterator[TableRow]:
     try:
-        yield from tables.read_table(path, COLUMNS, ("name", "last", "person"), warn)
+        yield from tables.read_table(path, COLUMNS, ("name", "last", "person", "client"), warn)
     except tables.MissingHeader:  # raised before the first row
         if not plain_lists.is_plain_list(path):
             raise
@@ -163,6 +164,8 @@ def _cell_text(value: object) -> str:
 
 def _parse_person(number: int, row: TableRow) -> Row:
     person, name = row.text("person"), row.text("name")
+    if not (name or person):  # beside a name, the client may be a company
+        name = row.text("client")
     item = _WIKIDATA_ITEM.fullmatch(person or row.text("qid"))
     qid = item[1] if item else None
     if person and name and not qid:
@@ -223,7 +226,7 @@ def _full_name(name: str, first: str, last: str) -> str:
     if first or last:  # next to a first-name column, "Name" holds the surname in German and French
         return " ".join(f"{first or name} {last or name}".split())
     surname, _, given = name.partition(", ")
-    if given and "," not in given and not _NAME_SUFFIX.fullmatch(given):
+    if given and "," not in given and not _NAME_SUFFIX.fullmatch(given) and not all(map(is_honour, given.split())):
         return f"{given} {surname}"
     return " ".join(name.split())
 

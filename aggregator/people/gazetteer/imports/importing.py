@@ -10,6 +10,7 @@ from aggregator.people.gazetteer.entry import BAND, OTHER_OCCUPATION, PRIVATE, A
 from aggregator.people.gazetteer.imports import occupations
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
 from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
+from aggregator.people.gazetteer.imports.plain_names import find_plain_name, has_nickname
 from aggregator.people.gazetteer.imports.stage_names import AliasNeed, choose_rule
 from aggregator.people.gazetteer.notation import format_alias, slug
 from aggregator.people.gazetteer.own_bands import add_conditions
@@ -136,8 +137,32 @@ def _find_matches(row: PersonRow, lookup: PeopleLookup) -> list[KnownPerson]:
     if row.qid and (person := lookup.by_qid(row.qid)):
         return [person]
     compatible = [person for person in lookup.by_name(row.name) if _is_compatible(row, person)]
+    if not compatible:
+        compatible = [person for person in _find_by_plain_name(row, lookup) if _is_compatible(row, person)]
     same_year = [person for person in compatible if row.born and person.born == row.born]
     return same_year or compatible
+
+
+def _find_by_plain_name(row: PersonRow, lookup: PeopleLookup) -> list[KnownPerson]:
+    """Return the people who have the row's name without its nickname or honours.
+
+    A project may tell two namesakes apart by their nicknames, so one of its people with another nickname is no match.
+    """
+    plain_name = _get_plain_name(row)
+    people = lookup.by_name(plain_name) if plain_name else ()
+    if has_nickname(row.name):
+        return [person for person in people if person.is_shipped or not has_nickname(person.name)]
+    return list(people)
+
+
+def _list_other_names(row: PersonRow) -> tuple[str, ...]:
+    plain_name = _get_plain_name(row)
+    return (*row.aliases, plain_name) if plain_name else row.aliases
+
+
+def _get_plain_name(row: PersonRow) -> str | None:
+    """The name of a band is never shortened."""
+    return None if BAND in row.occupations else find_plain_name(row.name)
 
 
 def _is_compatible(row: PersonRow, person: KnownPerson) -> bool:
@@ -154,7 +179,9 @@ def _is_compatible(row: PersonRow, person: KnownPerson) -> bool:
 def _enrich_person(
     row: PersonRow, existing: KnownPerson, lookup: PeopleLookup, report: ImportReport
 ) -> ImportedPerson | None:
-    names = _select_aliases(existing.slug, (row.name, *row.aliases), lookup, report)
+    # Where the shipped list lacks somebody's plain name, that is because it is too common.
+    other_names = row.aliases if existing.is_shipped else _list_other_names(row)
+    names = _select_aliases(existing.slug, (row.name, *other_names), lookup, report)
     all_occupations = existing.occupations.union(row.occupations)
     aliases = tuple(_add_conditions(name, existing.slug, row, all_occupations, lookup, report) for name in names)
     qid = None if existing.qid else row.qid
@@ -182,14 +209,16 @@ def _add_person(
     is_band = BAND in row.occupations
     if is_band:
         topics = tuple(sorted(add_conditions(Alias(row.name)).needs))
-    if lookup.is_name_in_use(row.name):
+    # Another occupation alone doesn't show that "Dame Ada Lind" is not the listed Ada Lind.
+    may_be_listed = not (row.born or row.qid) and _find_by_plain_name(row, lookup)
+    if lookup.is_name_in_use(row.name) or may_be_listed:
         report.skip(row.name, SkipReason.NAME_IN_USE)
         return None
     if is_one_word and not topics and not is_band:
         report.skip(row.name, SkipReason.ONE_WORD)
         return None
     new_id = _choose_id(row, lookup)
-    other_names = (alias for alias in row.aliases if key(alias) != key(row.name))
+    other_names = (alias for alias in _list_other_names(row) if key(alias) != key(row.name))
     names = _select_aliases(new_id, other_names, lookup, report)
     aliases = tuple(_add_conditions(name, new_id, row, row.occupations, lookup, report) for name in names)
     report.added += 1

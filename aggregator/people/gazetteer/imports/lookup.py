@@ -2,7 +2,7 @@
 
 import sqlite3
 import tempfile
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Self
 
@@ -15,7 +15,7 @@ NO_OWNER = ""  # the id stored for the names of couples, groups and works, and f
 _SCHEMA = """
 CREATE TABLE people (
     slug TEXT PRIMARY KEY, qid TEXT, born INTEGER, occupations TEXT NOT NULL, retired INTEGER NOT NULL,
-    shipped INTEGER NOT NULL
+    shipped INTEGER NOT NULL, main_name TEXT NOT NULL
 ) WITHOUT ROWID;
 CREATE UNIQUE INDEX people_by_qid ON people (qid) WHERE qid IS NOT NULL;
 CREATE TABLE names (name TEXT, slug TEXT, PRIMARY KEY (name, slug)) WITHOUT ROWID;
@@ -32,6 +32,7 @@ class KnownPerson:
     occupations: frozenset[str]
     is_retired: bool
     is_shipped: bool
+    name: str
 
 
 class PeopleLookup:
@@ -43,13 +44,12 @@ class PeopleLookup:
         self._db.executescript(
             f"PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -{CACHE_KIB}; {_SCHEMA} BEGIN"
         )
-        for entry in draft.entries.values():
-            self.add(entry)
-        for entry in draft.retired.values():
-            self.add(entry, is_gone=True)
+        self._add_people(draft.entries.values())
+        self._add_people(draft.retired.values(), is_retired=True)
         for old_id, new_id in draft.merged.items():
             self._db.execute(
-                "INSERT INTO people SELECT ?, NULL, born, occupations, 0, shipped FROM people WHERE slug = ?",
+                "INSERT INTO people SELECT ?, NULL, born, occupations, 0, shipped, main_name "
+                "FROM people WHERE slug = ?",
                 (old_id, new_id),
             )
         couple_names = (couple.name for couple in draft.couples)
@@ -64,13 +64,9 @@ class PeopleLookup:
         self._db.close()
         self._file.close()
 
-    def add(self, entry: Entry, *, is_gone: bool = False) -> None:
-        """Add a person. is_gone: they are retired. If two people have the same Wikidata item, the first keeps it."""
-        person = entry.person
-        qid = None if person.qid is None or self.by_qid(person.qid) else person.qid
-        row = (person.id, qid, person.born, ";".join(person.occupations), is_gone, entry.origin == FROM_LIST)
-        self._db.execute("INSERT INTO people VALUES (?, ?, ?, ?, ?, ?)", row)
-        self._add_names(person.id, (alias.text for alias in entry.aliases))
+    def add(self, entry: Entry) -> None:
+        """Add a person."""
+        self._add_people([entry])
 
     def enrich(self, slug: str, aliases: Iterable[Alias], born: int | None, qid: str | None) -> None:
         """Add aliases to a person, and fill in a missing birth year or Wikidata item."""
@@ -105,11 +101,25 @@ class PeopleLookup:
         return word in self._name_parts
 
     def _select_people(self, where: str, value: str) -> tuple[KnownPerson, ...]:
-        rows = self._db.execute(f"SELECT slug, qid, born, occupations, retired, shipped FROM people {where}", (value,))
+        rows = self._db.execute(f"SELECT * FROM people {where}", (value,))
         return tuple(
-            KnownPerson(slug, qid, born, frozenset(occupations.split(";")), bool(retired), bool(shipped))
-            for slug, qid, born, occupations, retired, shipped in rows
+            KnownPerson(slug, qid, born, frozenset(occupations.split(";")), bool(retired), bool(shipped), name)
+            for slug, qid, born, occupations, retired, shipped, name in rows
         )
+
+    def _add_people(self, entries: Collection[Entry], *, is_retired: bool = False) -> None:
+        """If two people have the same Wikidata item, the first keeps it."""
+        people = (_to_row(entry, is_retired) for entry in entries)
+        self._db.executemany("INSERT INTO people VALUES (?, NULL, ?, ?, ?, ?, ?)", people)
+        items = ((entry.person.qid, entry.person.id) for entry in entries if entry.person.qid)
+        self._db.executemany("UPDATE OR IGNORE people SET qid = ? WHERE slug = ?", items)
+        names = ((key(alias.text), entry.person.id) for entry in entries for alias in entry.aliases)
+        self._db.executemany("INSERT OR IGNORE INTO names VALUES (?, ?)", names)
 
     def _add_names(self, slug: str, names: Iterable[str]) -> None:
         self._db.executemany("INSERT OR IGNORE INTO names VALUES (?, ?)", ((key(name), slug) for name in names))
+
+
+def _to_row(entry: Entry, is_retired: bool) -> tuple[object, ...]:
+    person = entry.person
+    return person.id, person.born, ";".join(person.occupations), is_retired, entry.origin == FROM_LIST, person.name
