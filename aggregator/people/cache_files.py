@@ -62,7 +62,7 @@ def create_cache_file(cache_key: str, write: Callable[[Path], None]) -> Path | N
             temporary = Path(name)
             try:
                 write(temporary)
-                temporary.chmod(0o640)  # it has the rosters, and the people whom the operator has entered
+                temporary.chmod(0o640)  # it has the people whom the operator has entered
                 path = temporary.replace(directory / _file_name(cache_key, temporary))
             finally:
                 temporary.unlink(missing_ok=True)

@@ -50,7 +50,7 @@ def roster_command(
         aggregator people roster Clients --add "Mara Quill" --remove "Otto Vane"
     """
     config = Config.load()
-    names = PersonLookup(config, write_cache=not (add or remove))
+    names = PersonLookup(config)
     if name is None and (add or remove):
         raise BadInput("name the roster to change, as in: aggregator people roster Clients --add NAME")
     if name is None:

@@ -43,13 +43,19 @@ def find_problems(gazetteer: Gazetteer, today: date) -> tuple[str, ...]:
     for group in gazetteer.groups:
         problems.extend(f"{group.source}: {group.name}: {problem}" for problem in _check_group(group))
     problems.extend(_find_shadowed_names(gazetteer))
-    problems.extend(
+    problems.extend(find_roster_problems(gazetteer))
+    return tuple(problems)
+
+
+def find_roster_problems(gazetteer: Gazetteer) -> list[str]:
+    """One message for each roster that is too large, and for each member who is no longer listed."""
+    problems = [
         f"the roster {roster.name!r} has more than {MAX_ROSTER_MEMBERS} members. Remove some"
         for roster in gazetteer.rosters.values()
         if len(list_members(gazetteer, roster.name)) > MAX_ROSTER_MEMBERS
-    )
+    ]
     problems.extend(problem for name in gazetteer.rosters for problem in describe_lost_members(gazetteer, name))
-    return tuple(problems)
+    return problems
 
 
 def _check_entry(entry: Entry, gazetteer: Gazetteer, today: date) -> Iterator[str]:

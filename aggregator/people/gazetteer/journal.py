@@ -6,15 +6,16 @@ journal.write(AddAlias("mara-quill", "Mara {music}"))
 journal.write(Reject("Beacon Hill"))
 """
 
-from datetime import datetime
+from datetime import date, datetime
 from pathlib import Path
 
 from aggregator.errors import BadGazetteer, BadInput
+from aggregator.people import cache
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes import record
 from aggregator.people.gazetteer.changes.operations import Operation, Undo
 from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
-from aggregator.people.gazetteer.check import find_problems
+from aggregator.people.gazetteer.check import find_problems, find_roster_problems
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 
 
@@ -75,19 +76,30 @@ class Journal:
 
     def _validate(self, contents: JournalContents, entry: JournalEntry) -> None:
         """Raise ChangeRefused if the entry cannot be applied, or adds a problem that `people check` would report."""
-        today = entry.at.date()
-        after = self._build_gazetteer(JournalContents((*contents.entries, entry)))
-        problems_after = find_problems(after, today)
-        if not problems_after:
-            return
-        before = self._build_gazetteer(contents)
-        new_problems = [problem for problem in after.faults if problem not in before.faults]
-        if not new_problems:
-            new_problems = sorted(set(problems_after) - set(find_problems(before, today)))
+        changed = JournalContents((*contents.entries, entry))
+        if changed.people_entries == contents.people_entries:
+            new_problems = self._find_new_roster_problems(changed)
+        else:
+            new_problems = self._find_new_problems(contents, changed, entry.at.date())
         if new_problems:
             description = entry.operation.describe()
             problem = new_problems[0].removeprefix(f"journal entry {entry.number} ({description}): ")
             raise ChangeRefused(f'The change "{description}" was refused: {problem}')
+
+    def _find_new_roster_problems(self, changed: JournalContents) -> list[str]:
+        """The people stay as they are, so they can come from the cache, and need no check."""
+        before = cache.load(self._people_file, self._folder)
+        after = before.with_rosters(loading.build_rosters(changed.active_entries))
+        return sorted(set(find_roster_problems(after)) - set(find_roster_problems(before)))
+
+    def _find_new_problems(self, contents: JournalContents, changed: JournalContents, today: date) -> list[str]:
+        after = self._build_gazetteer(changed)
+        problems_after = find_problems(after, today)
+        if not problems_after:
+            return []
+        before = self._build_gazetteer(contents)
+        new_faults = [problem for problem in after.faults if problem not in before.faults]
+        return new_faults or sorted(set(problems_after) - set(find_problems(before, today)))
 
     def _build_gazetteer(self, contents: JournalContents) -> Gazetteer:
         draft = loading.load_draft(self._people_file, self._folder)

@@ -11,10 +11,10 @@ from aggregator.errors import BadGazetteer
 from aggregator.people.gazetteer import people_toml, table
 from aggregator.people.gazetteer.changes import imported, location, record
 from aggregator.people.gazetteer.changes.draft import GazetteerDraft, merge_entries, with_aliases
-from aggregator.people.gazetteer.changes.operations import Add
+from aggregator.people.gazetteer.changes.operations import Add, ChangeRoster, Import
 from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
 from aggregator.people.gazetteer.contradictions import contradictions, find_duplicate_ids
-from aggregator.people.gazetteer.entry import Couple, Entry, Group
+from aggregator.people.gazetteer.entry import Couple, Entry, Group, Roster
 from aggregator.people.gazetteer.gazetteer import Gazetteer, by_id
 from aggregator.people.gazetteer.precedence import with_corrections
 from aggregator.people.gazetteer.rows import Rows
@@ -34,7 +34,7 @@ def load(own: Path | None = None, folder: Path | None = None) -> Gazetteer:
     """
     if folder is None and (own is None or not has_user_data(own)):
         return load_shipped(DATA)
-    return _build_with_journal(load_draft(own, folder), own)
+    return build_with_journal(load_draft(own, folder), read_journal(own))
 
 
 @cache
@@ -57,7 +57,7 @@ def load_for_check(people_file: Path | None) -> tuple[tuple[str, ...], Gazetteer
     sources = _SourceData.read(people_file, DATA)
     if conflicts := sources.find_conflicts():
         return (*sources.problems, *conflicts), Gazetteer()
-    return (), _build_with_journal(sources.to_draft(people_file), people_file)
+    return (), build_with_journal(sources.to_draft(people_file), read_journal(people_file))
 
 
 def file_signature(people_file: Path | None = None) -> Hashable:
@@ -69,8 +69,11 @@ def file_signature(people_file: Path | None = None) -> Hashable:
 
 def has_user_data(people_file: Path) -> bool:
     """Whether a journal exists or the people file defines anything. Raises BadGazetteer."""
-    if record.journal_path(people_file).exists():
-        return True
+    return record.journal_path(people_file).exists() or has_own_tables(people_file)
+
+
+def has_own_tables(people_file: Path) -> bool:
+    """Whether the people file defines anything. Raises BadGazetteer."""
     return people_file.exists() and people_toml.has_tables(people_file)
 
 
@@ -86,13 +89,32 @@ def apply_journal(draft: GazetteerDraft, entries: Iterable[JournalEntry]) -> tup
             if isinstance(entry.operation, Add):
                 with suppress(BadGazetteer):
                     draft.merge_into_shipped(entry.operation.to_entry(source))
+            if isinstance(entry.operation, Import) and entry.operation.roster:  # as in `build_rosters`
+                entry.operation.roster.apply_to(draft, source)
     return tuple(problems)
 
 
-def _build_with_journal(draft: GazetteerDraft, people_file: Path | None) -> Gazetteer:
-    journal = JournalContents() if people_file is None else record.read(record.journal_path(people_file))
-    ignored = () if people_file is None else location.find_ignored_changes(people_file)
-    problems = (*draft.problems, *ignored, *journal.errors, *apply_journal(draft, journal.active_entries))
+def build_rosters(entries: Iterable[JournalEntry]) -> dict[str, Roster]:
+    """Return the rosters that these entries make, by folded name. They don't depend on the list of people."""
+    draft = GazetteerDraft({}, (), (), ())
+    for entry in entries:
+        change = entry.operation.roster if isinstance(entry.operation, Import) else entry.operation
+        if isinstance(change, ChangeRoster):
+            change.apply_to(draft, "")
+    return draft.rosters
+
+
+def read_journal(people_file: Path | None) -> JournalContents:
+    """Return the journal of a people file. Its errors also tell of changes to a copy that is no longer used."""
+    if people_file is None:
+        return JournalContents()
+    journal = record.read(record.journal_path(people_file))
+    return JournalContents(journal.entries, (*location.find_ignored_changes(people_file), *journal.errors))
+
+
+def build_with_journal(draft: GazetteerDraft, journal: JournalContents) -> Gazetteer:
+    """Apply the journal to the draft, and return the gazetteer. Whatever had to be ignored is logged."""
+    problems = (*draft.problems, *journal.errors, *apply_journal(draft, journal.active_entries))
     for problem in problems:
         log.warning("Ignored while loading the gazetteer: %s", problem)
     return draft.build(problems)
@@ -122,7 +144,7 @@ class _SourceData:
             people = list(load_shipped(DATA).entries.values())
         couples, phrases, groups = _read_non_person_files(folder or DATA)
         old_ids = table.read_merged_ids((folder or DATA) / "merged.csv")
-        if people_file is None or not people_file.exists():
+        if people_file is None or not has_own_tables(people_file):
             return cls(tuple(people), couples, phrases, groups, old_ids, ())
 
         user_people, user_couples, user_groups = people_toml.read(people_file)

@@ -16,7 +16,7 @@ from aggregator.config.permissions import protect_journal
 from aggregator.errors import BadInput
 from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer.changes import location
-from aggregator.people.gazetteer.changes.operations import KINDS, Operation, Undo
+from aggregator.people.gazetteer.changes.operations import KINDS, ChangeRoster, Operation, Undo
 from aggregator.text import jsonlines
 from aggregator.text.files import flush_to_disk, make_folder
 
@@ -68,6 +68,11 @@ class JournalContents:
         return tuple(
             entry for entry in self.entries if entry.number not in undone and not isinstance(entry.operation, Undo)
         )
+
+    @property
+    def people_entries(self) -> tuple[JournalEntry, ...]:
+        """The active entries, without those that change only a roster."""
+        return tuple(entry for entry in self.active_entries if not isinstance(entry.operation, ChangeRoster))
 
     @property
     def next_number(self) -> int:
