@@ -13,12 +13,18 @@ from aggregator.reading.feed_summaries import remove_footer, remove_more_link
 from aggregator.text.printable import comparison_key
 from aggregator.text.urls import site_of
 
+MAX_TITLE_CHARS = 2_000  # a longer one is a whole article in the wrong column
 MAX_SUFFIX_CHARS = 150
 MAX_SITE_WORDS = 8
 
 _SEPARATOR = re.compile(r" [-–—|] ")
 _MORE_LABEL = re.compile(r"Read [Mm]ore[.…]{0,3}\Z")
 _OMITTED_CHARS = re.compile(r"\[\+?\d+ chars\]\Z")  # NewsAPI writes the plus sign, and GNews doesn't
+
+
+def cut_title(title: str) -> str:
+    """Return the start of a title that is too long."""
+    return title[:MAX_TITLE_CHARS].rstrip()
 
 
 def strip_outlet(title: str, story: Story, keep: Callable[[str], bool] = lambda name: False) -> str:
