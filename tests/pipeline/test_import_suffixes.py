@@ -73,6 +73,14 @@ def test_a_story_that_was_stored_with_its_suffixes_loses_them_without_an_edit(in
 
 
 @pytest.mark.usefixtures("small_gazetteer")
+def test_a_very_long_headline_is_cut_without_an_edit(index: Index, tmp_path: Path) -> None:
+    title = "Marla Quill sings" + " and sings" * 300
+    assert import_record(index, tmp_path, EXPORT | {"title": title}).title == title
+    story = import_record(index, tmp_path, RECORD | {"title": title})
+    assert (story.title, story.revision, story.edits) == (title[:2_000].rstrip(), 1, ())
+
+
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_changed_headline_is_still_an_edit(index: Index, tmp_path: Path) -> None:
     import_record(index, tmp_path, EXPORT)
     story = import_record(index, tmp_path, RECORD | {"title": "Marla Quill buys a boat - The Tattler"})
