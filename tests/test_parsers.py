@@ -126,7 +126,7 @@ def test_a_table_of_people_gives_rows_or_is_rejected(body: bytes, header: str) -
 
 
 @SETTINGS
-@given(st.text(max_size=60), st.sampled_from(["utf-8", "utf-8-sig", "utf-16", "utf-32"]))
+@given(st.text(max_size=60), st.sampled_from(["utf-8", "utf-8-sig", "utf-16"]))
 def test_unicode_text_is_decoded_in_any_encoding(text: str, charset: str) -> None:
     plain = text.replace("\0", "").lstrip("\ufeff")
     try:

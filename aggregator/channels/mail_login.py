@@ -10,6 +10,7 @@ from pathlib import Path
 
 from aggregator.channels.message import MailUnavailable
 from aggregator.config import project
+from aggregator.errors import BadInput
 from aggregator.text.encodings import decode_text
 from aggregator.text.printable import sanitize
 
@@ -29,7 +30,11 @@ class TokenSource:
 
     def read(self) -> str:
         """The current token. Tokens expire, so call this for each login. Raises MailUnavailable."""
-        token = (decode_text(self._run_command() if self.command else self._read_file()) or "").strip()
+        content = self._run_command() if self.command else self._read_file()
+        try:
+            token = decode_text(content).strip()
+        except BadInput:
+            token = ""
         if len(token) > MAX_TOKEN_BYTES or not _TOKEN.fullmatch(token):
             setting = "MAIL_TOKEN_COMMAND must print" if self.command else "MAIL_TOKEN_FILE must contain"
             raise MailUnavailable(f"{setting} an access token and nothing else")

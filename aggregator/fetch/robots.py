@@ -4,7 +4,6 @@ import asyncio
 import logging
 import re
 import time
-from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from typing import Self
 from urllib.parse import urlsplit
 
@@ -15,6 +14,7 @@ from scrapy.http import Request
 from scrapy.http.request import NO_CALLBACK
 from scrapy.robotstxt import ProtegoRobotParser, RobotParser
 from scrapy.utils.misc import load_object
+from w3lib.encoding import html_to_unicode
 
 from aggregator.fetch.addon import get_throttles
 from aggregator.fetch.content_signals import SEARCH, allows, parse_content_signals
@@ -58,8 +58,8 @@ class RobotsRules:
         self.parser: RobotParser | None = None
         if len(body) >= MAX_BYTES:
             body = body[:MAX_BYTES].rpartition(b"\n")[0]  # half of "Disallow: /private" would disallow everything
-        charset = "utf-16" if body.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else "utf-8-sig"
-        text = LINE_END.sub("\n", body.decode(charset, errors="replace"))
+        _, text = html_to_unicode("text/plain; charset=utf-8", body)  # RFC 9309, unless it has a byte order mark
+        text = LINE_END.sub("\n", text)
         self._product = choose_robots_group(product, map(_agent_name, AGENT_LINE.finditer(text)))
         self.content_signals = parse_content_signals(text, self._product) if SIGNAL_LINE.search(text) else ()
         text = AGENT_LINE.sub(self._merge_other_agents, text)

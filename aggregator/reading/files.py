@@ -10,7 +10,6 @@ from typing import Any, BinaryIO
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.fetch.transfer.decompress import inflate
 from aggregator.model import Page
-from aggregator.reading import charset
 from aggregator.reading.markup.paragraphs import text_to_html
 from aggregator.reading.mhtml import parse_mhtml
 from aggregator.text import encodings, jsonlines, urls
@@ -42,9 +41,8 @@ def page_from_bytes(body: bytes, url: str, fetched: datetime, headers: Mapping[s
 
 
 def text_page(text: bytes, url: str, fetched: datetime) -> Page:
-    """A page from plain text, in which nothing is treated as markup."""
-    decoded = encodings.decode_text(text)
-    markup = text_to_html(charset.decode(text, {}) if decoded is None else decoded)
+    """A page from plain text, in which nothing is treated as markup. Raises BadInput if it can't be decoded."""
+    markup = text_to_html(encodings.decode_text(text, repr(url)))
     return page_from_bytes(
         markup.encode("utf-8", "replace"), url, fetched, {"content-type": "text/html; charset=utf-8"}
     )

@@ -147,7 +147,7 @@ class Reading:
         """
         if is_binary(page.body):
             raise NotHtml(f"{page.url}: the response is a binary file, not HTML; use the URL of the story's page")
-        decoded = charset.repair_mojibake(charset.decode_page(page.body, page.headers))
+        decoded = charset.decode_page(page.body, page.headers, page.url)
         text = decoded.text
         if not text.strip(" \t\r\n\x00"):
             raise EmptyPage(f"{page.url}: the response is empty; fetch it again later")
@@ -156,9 +156,10 @@ class Reading:
         reading = cls(page, text)
         if not any(piece.strip() for piece in reading.tree.itertext()):
             raise EmptyPage(f"{page.url}: the page has no text; fetch it again later")
-        reason = f"{decoded.broken} characters unreadable, mojibake repaired in {decoded.repaired_lines} lines"
-        confidence = 0.5 if decoded.broken else 1.0
-        reading.notes.append(Note("charset", decoded.charset, decoded.source, confidence, True, reason))
+        broken_count = text.count("\ufffd")
+        reason = f"{broken_count} characters unreadable, mojibake repaired in {decoded.repaired_lines} lines"
+        confidence = 0.5 if broken_count else 1.0
+        reading.notes.append(Note("charset", decoded.charset, "response", confidence, True, reason))
         return reading
 
 

@@ -17,7 +17,7 @@ def extract_links(
     if kind == "feed":
         return feeds.parse_feed(body, url, content_type, on_limit=on_limit)
     if kind == "sitemap":
-        sitemap = sitemaps.parse_sitemap(body, url, max_bytes, on_limit=on_limit)
+        sitemap = sitemaps.parse_sitemap(body, url, max_bytes, content_type=content_type, on_limit=on_limit)
         return sitemap.links or sitemap.children
     listing = listings.parse_listing(body, url, content_type, on_limit=on_limit)
     return tuple(link for link in listing.links if is_story_of(link, url))

@@ -1,41 +1,20 @@
-"""Detects the encoding of a user's text file: by its byte order mark, or else UTF-8 or Windows-1252."""
+"""Decodes a user's text file with ftfy, and says so if the file is not Unicode."""
 
 import codecs
 import re
-from collections.abc import Iterable
+from collections.abc import Callable
 from dataclasses import dataclass
-from itertools import islice
 from pathlib import Path
-from typing import BinaryIO
 
 from aggregator.errors import BadInput
-from aggregator.text.jsonlines import read_lines
 
-WINDOWS_1252 = "windows-1252"
-WINDOWS_FALLBACK = "stray-windows-1252"  # an error handler that decodes bytes that are not UTF-8 as Windows-1252
-BYTE_ORDER_MARKS = (  # the longer ones first: that of UTF-32 starts like that of UTF-16
-    (codecs.BOM_UTF32_LE, "utf-32"),
-    (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-)
+MAX_GUESSED_BYTES = 50_000_000  # ftfy needs the whole file in memory, so a larger one must be UTF-8
 CHUNK_BYTES = 1 << 16
-MAX_SAMPLE_LINES = 200  # lines that are not UTF-8 from which the encoding is guessed
-_NON_ASCII = re.compile(rb"[\x80-\xff]+")
-_NON_LATIN_RUN = re.compile(rb"[\x80-\xff]{3,}")  # three accented Latin letters in a row are rare
-# Latin letters of another encoding, decoded as Windows-1252: "Ren‚e", "RenŽe", "Wa³êsa".
-_MOJIBAKE = re.compile(
-    "(?<=[a-z])(?:\ufffd|[\u201a\u201e\u201d\u00a1-\u00a9\u00ab-\u00b6\u00b8-\u00df\u00d7\u00f7\u0160\u0152\u017d\u0178](?=[a-z\u00e0-\u00ff]))"
-)
-
-
-def _decode_as_windows_1252(error: UnicodeError) -> tuple[str, int]:
-    if not isinstance(error, UnicodeDecodeError):
-        raise error
-    return error.object[error.start : error.end].decode(WINDOWS_1252, "replace"), error.end
-
-
-codecs.register_error(WINDOWS_FALLBACK, _decode_as_windows_1252)
+QUOTED_CHARS = 20  # on each side of the first letter that is not ASCII
+BYTE_ORDER_MARK = "\ufeff"
+LEGACY_CHARSETS = {"sloppy-windows-1252": "Windows-1252", "macroman": "Mac Roman"}  # by ftfy's names for them
+_NON_ASCII = re.compile(r"[^\x00-\x7f]")
+_WORD_SEPARATOR = re.compile(r'[\x00-\x20,;|"]')
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,93 +26,63 @@ class Encoding:
     warning: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class _InvalidUtf8:
-    """line, word: where a file is first not UTF-8. fits_windows_1252: all such lines are plausible in that encoding."""
-
-    line: int
-    word: str
-    fits_windows_1252: bool
-
-
 def detect_encoding(path: Path) -> Encoding:
-    """The encoding of a text file. Raises OSError, and BadInput with the line number if none fits."""
-    with path.open("rb") as file:
-        if charset := detect_wide_charset(file.read(1024)):
-            return Encoding(charset)
-        file.seek(0)
-        if _is_utf8_file(file):
-            return Encoding("utf-8-sig")
-        file.seek(0)
-        invalid = _find_invalid_utf8(read_lines(file))
-    if invalid is None:
+    """Return the encoding with which to stream a text file. Raises OSError, and BadInput if it can't be decoded."""
+    if path.stat().st_size > MAX_GUESSED_BYTES:
+        _check_utf8(path)
         return Encoding("utf-8-sig")
-    line, word = invalid.line, invalid.word
-    if not invalid.fits_windows_1252:
-        raise BadInput(f"{str(path)!r}: line {line} is neither UTF-8 nor Windows-1252 ({word!r}); save it as UTF-8")
-    warning = f"line {line} is not UTF-8, and read as Windows-1252: {word!r}; if that is wrong, save as UTF-8"
-    return Encoding("utf-8-sig", WINDOWS_FALLBACK, warning)
+    text, charset = _guess_text(path.read_bytes(), repr(str(path)))
+    if text.startswith(BYTE_ORDER_MARK):  # ftfy removes only that of UTF-16
+        return Encoding("utf-8-sig")
+    return Encoding(charset, warning=_describe_guess(text, charset))
 
 
-def decode_text(data: bytes) -> str | None:
-    """Decode text, reading bytes that are not UTF-8 as Windows-1252. None if it must be in another encoding."""
-    if charset := detect_wide_charset(data[:1024]):
-        return data.decode(charset, "replace")
-    invalid = _find_invalid_utf8(data.splitlines())
-    if invalid and not invalid.fits_windows_1252:
-        return None
-    return data.decode("utf-8-sig", WINDOWS_FALLBACK)
+def decode_text(data: bytes, name: str = "the text", warn: Callable[[str], object] = lambda message: None) -> str:
+    """Return the text of a whole file. Raises BadInput, with this name, if it can't be decoded.
+
+    warn: is called with a note if the file is not Unicode.
+    """
+    text, charset = _guess_text(data, name)
+    if warning := _describe_guess(text, charset):
+        warn(warning)
+    return text.removeprefix(BYTE_ORDER_MARK)
 
 
-def detect_wide_charset(start: bytes) -> str:
-    """UTF-16 or UTF-32 if the first bytes have its mark, or zeros between Latin letters. Otherwise empty."""
-    for mark, charset in BYTE_ORDER_MARKS:
-        if start.startswith(mark):
-            return charset
-    if start.count(0) > len(start) // 4:
-        return "utf-16-be" if start[:1] == b"\0" else "utf-16-le"
-    return ""
+def _guess_text(data: bytes, name: str) -> tuple[str, str]:
+    import ftfy  # slow to import, and most commands read no such file
+
+    try:
+        return ftfy.guess_bytes(data)
+    except UnicodeDecodeError as error:
+        raise BadInput(f"{name} begins like UTF-16, but is cut off or damaged; save it as UTF-8") from error
 
 
-def _is_utf8_file(file: BinaryIO) -> bool:
-    """Reads in chunks, because a single line may have any length."""
+def _describe_guess(text: str, charset: str) -> str:
+    """Quote the first word with an accent, by which the user can tell whether the charset is right."""
+    accent = _NON_ASCII.search(text) if charset in LEGACY_CHARSETS else None
+    if accent is None:
+        return ""
+    position = accent.start()
+    line = 1 + max(text.count("\n", 0, position), text.count("\r", 0, position))
+    before = text[max(0, position - QUOTED_CHARS) : position]
+    after = text[position : position + QUOTED_CHARS]
+    word = _WORD_SEPARATOR.split(before)[-1] + _WORD_SEPARATOR.split(after)[0]
+    name = LEGACY_CHARSETS[charset]
+    return f"line {line} is not UTF-8, and read as {name}: {word!r}; if that is wrong, save as UTF-8"
+
+
+def _check_utf8(path: Path) -> None:
+    """Raise BadInput before anything is imported if a large file is not UTF-8. A line may have any length."""
     decoder = codecs.getincrementaldecoder("utf-8")()
-    try:
-        while chunk := file.read(CHUNK_BYTES):
-            decoder.decode(chunk)
-        decoder.decode(b"", final=True)
-    except UnicodeDecodeError:
-        return False
-    return True
-
-
-def _find_invalid_utf8(lines: Iterable[bytes]) -> _InvalidUtf8 | None:
-    invalid_lines = ((number, line) for number, line in enumerate(lines, 1) if not _is_utf8(line))
-    sample = list(islice(invalid_lines, MAX_SAMPLE_LINES))
-    if not sample:
-        return None
-    invalid_bytes = b"\n".join(_only_invalid_bytes(line) for _, line in sample)
-    bytes_in_runs = sum(map(len, _NON_LATIN_RUN.findall(invalid_bytes)))
-    is_latin = 2 * bytes_in_runs <= sum(map(len, _NON_ASCII.findall(invalid_bytes)))
-    has_mojibake = any(_MOJIBAKE.search(line.decode("utf-8", WINDOWS_FALLBACK)) for _, line in sample)
-    number, line = sample[0]
-    return _InvalidUtf8(number, _first_invalid_word(line), is_latin and not has_mojibake)
-
-
-def _is_utf8(line: bytes) -> bool:
-    try:
-        line.decode("utf-8")
-    except UnicodeDecodeError:
-        return False
-    return True
-
-
-def _only_invalid_bytes(line: bytes) -> bytes:
-    """The bytes that are not UTF-8, with a space in place of every other character."""
-    escaped = line.decode("utf-8", "surrogateescape")
-    return bytes(ord(character) & 0xFF if "\udc80" <= character <= "\udcff" else 0x20 for character in escaped)
-
-
-def _first_invalid_word(line: bytes) -> str:
-    word = next((word for word in line.split() if not _is_utf8(word)), b"")
-    return word.decode("utf-8", WINDOWS_FALLBACK)[:40]
+    line = 1
+    with path.open("rb") as file:
+        try:
+            while chunk := file.read(CHUNK_BYTES):
+                decoder.decode(chunk)
+                line += chunk.count(b"\n")
+        except UnicodeDecodeError as error:
+            line += error.object.count(b"\n", 0, error.start)
+            raise BadInput(
+                f"{str(path)!r}: line {line} is not UTF-8, as a file of more than {MAX_GUESSED_BYTES:,} bytes must be; "
+                "save it as UTF-8, or split it"
+            ) from error

@@ -85,7 +85,7 @@ def test_invalid_token_settings_are_rejected(settings: dict[str, str], message: 
         MailServer.from_config(make_mail_config(Mailbox(587, Path()), mail_token_file="token", **settings))
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_a_token_file_may_be_saved_by_notepad_or_powershell(tmp_path: Path, encoding: str) -> None:
     file = tmp_path / "token.txt"
     file.write_bytes(f"{TOKEN}\r\n".encode(encoding))

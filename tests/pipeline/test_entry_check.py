@@ -182,3 +182,14 @@ def test_a_real_edit_after_a_change_of_cleaning_is_compared_with_the_newly_clean
     for story in (edited, history.replay(), history.replay(-1)):
         assert [text.body for text in (*story.revisions, story)] == [SUMMARY, ADDITION]
         assert list_kinds(story) == ["silent"]
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_another_decoding_of_an_entry_is_no_edit(history, step):
+    titles = ["Zoë Müller buys a ferry and moves in", "Zo\ufffd M\ufffdller buys a ferry and moves in"][::step]
+    assert list_kinds(history.crawl(*(rss(title=title) for title in titles))) == ["unverified"]
+
+
+def test_an_edit_in_another_alphabet_is_still_one(history):
+    story = history.crawl(rss(title="Певица купила старый паром"), rss(title="Певица продала новый маяк"))
+    assert list_kinds(story) not in ([], ["unverified"])

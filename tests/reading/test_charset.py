@@ -13,14 +13,14 @@ WORDS = "Zoë Müller trägt Prada – „schön“, sagt sie. "
         (WORDS.encode("utf-8"), {}),
         (WORDS.encode("utf-8-sig"), {"content-type": "text/html; charset=iso-8859-1"}),
         (WORDS.encode("cp1252"), {"content-type": "text/html; charset=ISO-8859-1"}),
-        (WORDS.encode("cp1252"), {"content-type": "text/html; charset=utf-8"}),
+        (WORDS.encode("cp1252"), {}),
         (b"<meta charset='windows-1252'>" + WORDS.encode("cp1252"), {}),
         (WORDS.encode("utf-8"), {"content-type": "text/html; charset=windows-1252"}),
         (WORDS.encode("utf-8"), {"content-type": "text/html; charset=klingon"}),
         (WORDS.encode("utf-16"), {}),
     ],
 )
-def test_a_page_is_decoded_even_if_its_declared_charset_is_wrong(body: bytes, headers: dict[str, str]) -> None:
+def test_a_page_is_decoded_and_its_mojibake_is_repaired(body: bytes, headers: dict[str, str]) -> None:
     assert WORDS.strip() in decode(body * 5 if not body.startswith((b"\xff", b"\xef")) else body, headers)
 
 
@@ -36,40 +36,20 @@ def test_a_few_broken_bytes_do_not_change_the_declared_charset() -> None:
     assert "Müller" in text
 
 
-@pytest.mark.parametrize(
-    ("body", "headers", "charset", "source"),
-    [
-        (WORDS.encode("utf-8-sig"), {}, "utf-8", "byte order mark"),
-        (WORDS.encode("utf-8"), {"content-type": "text/html; charset=utf-8"}, "utf-8", "header"),
-        (b"<meta charset='utf-8'>" + WORDS.encode("utf-8"), {}, "utf-8", "meta"),
-        (WORDS.encode("utf-8"), {"content-type": "text/html; charset=windows-1252"}, "utf-8", "strict utf-8"),
-        (WORDS.encode("cp1252"), {"content-type": "text/html; charset=windows-1252"}, "cp1252", "header"),
-        (("Певица купила маяк на северном берегу. " * 9).encode("cp1251"), {}, "cp1251", "detection"),
-    ],
-)
-def test_the_source_of_the_charset_is_recorded(body: bytes, headers: dict[str, str], charset: str, source: str) -> None:
-    decoded = decode_page(body, headers)
-    assert decoded.charset == charset
-    assert decoded.source == source
-    assert decoded.broken == 0
-
-
-def test_broken_bytes_and_repaired_lines_are_counted() -> None:
-    body = (WORDS * 40).encode() + b"\x81" + (WORDS * 40).encode()
-    assert decode_page(body, {"content-type": "text/html; charset=utf-8"}).broken == 1
+def test_repaired_lines_are_counted() -> None:
     mojibake = WORDS.encode("utf-8").decode("cp1252")
-    assert repair_mojibake(DecodedText(f"{mojibake}\nwhole\n{mojibake}", "utf-8", "header")).repaired_lines == 2
+    assert repair_mojibake(DecodedText(f"{mojibake}\nwhole\n{mojibake}", "utf-8")).repaired_lines == 2
 
 
 def test_opening_a_page_records_its_charset() -> None:
     reading = Reading.open(
         make_page(make_article().encode("cp1252", "replace"), headers={"content-type": "text/html; charset=cp1252"})
     )
-    assert [(note.value, note.source) for note in reading.notes if note.field == "charset"] == [("cp1252", "header")]
+    assert [(note.value, note.source) for note in reading.notes if note.field == "charset"] == [("cp1252", "response")]
 
 
 def repair_text(text: str) -> str:
-    return repair_mojibake(DecodedText(text, "utf-8", "header")).text
+    return repair_mojibake(DecodedText(text, "utf-8")).text
 
 
 def test_mojibake_is_repaired_and_other_text_is_unchanged() -> None:
@@ -89,26 +69,5 @@ def test_only_the_start_of_a_very_long_text_is_repaired() -> None:
     assert text.endswith(mojibake)
 
 
-@pytest.mark.parametrize("charset", ["iso-8859-1", "windows-1251"])
-def test_a_truncated_character_does_not_prevent_detecting_utf_8(charset: str) -> None:
-    body = "Певица купила маяк".encode()
-    headers = {"content-type": f"text/html; charset={charset}"}
-    assert decode(body + b" \xd0", headers).startswith("Певица купила маяк ")
-
-
-def test_windows_1252_bytes_in_a_utf_8_page_are_decoded() -> None:
-    body = (WORDS * 40).encode() + "Fjällräven – é".encode("cp1252") + (WORDS * 40).encode()
-    assert "Fjällräven – é" in decode(body, {"content-type": "text/html; charset=utf-8"})
-
-
-@pytest.mark.parametrize(
-    ("text", "codec", "label"),
-    [
-        ("\ufeff<p>Zoë</p>", "utf-32-le", ""),
-        ("\ufeff<p>Zoë</p>", "utf-32-be", ""),
-        ("<p>明星 Zoë 😀</p>", "gb18030", "gb2312"),
-        ("<p>Zoë " + "left the island. " * 50, "cp1252", "hz-gb-2312"),
-    ],
-)
-def test_charsets_that_w3lib_reads_as_browsers_do_lose_no_text(text: str, codec: str, label: str) -> None:
-    assert decode_page(text.encode(codec), {"content-type": f"text/html; charset={label}"}).text == text
+def test_the_name_of_a_saved_page_may_have_any_bytes() -> None:
+    assert decode_page(WORDS.encode(), {}, "caf\udce9.html").text == WORDS

@@ -11,7 +11,7 @@ from lxml import html
 
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.model import Headline
-from aggregator.reading import charset, headline, jsonld, media, page, page_data, structured, titles
+from aggregator.reading import headline, jsonld, media, page, page_data, structured, titles
 from aggregator.reading import trafilatura_adapter as adapter
 from aggregator.reading.body import nextjs
 from aggregator.reading.dates import dates, utc_offset
@@ -147,12 +147,6 @@ def test_the_scripts_of_a_long_page_are_not_searched() -> None:
 def test_an_overlong_meta_tag_is_ignored() -> None:
     markup = f'<meta name="description" content="{"x" * 10_000}">'
     assert list(structured._meta_tags(html.document_fromstring(markup))) == []
-
-
-def test_a_charset_is_detected_from_the_start_of_a_page() -> None:
-    start = "<p>Un café.</p>".encode("cp1252").ljust(charset.DETECTION_BYTES)
-    rest = "<p>Паром на остров снова опаздывает.</p>".encode("cp1251") * 1000
-    assert charset._detect_charset(start + rest) == "cp1252"
 
 
 def test_only_the_first_timestamps_of_a_day_are_searched_for_an_offset() -> None:

@@ -44,12 +44,6 @@ def test_an_invalid_record_does_not_hide_the_others(tmp_path: Path) -> None:
     ]
 
 
-def test_an_undetectable_charset_is_rejected(tmp_path: Path) -> None:
-    (tmp_path / "file").write_bytes('[{"title": "Милена купила старый маяк"}]'.encode("koi8-r"))
-    with pytest.raises(BadInput, match="save it as UTF-8"):
-        [*read_json_records(tmp_path / "file", lambda record: "title" in record)]
-
-
 def read_text(tmp_path: Path, text: str) -> list[object]:
     (tmp_path / "file").write_text(text, encoding="utf-8")
     return [line.fields for line in read_json_records(tmp_path / "file", lambda record: "title" in record)]

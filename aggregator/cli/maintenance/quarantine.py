@@ -70,7 +70,7 @@ def show_page(
         aggregator quarantine show 3fa9
     """
     item = quarantine.find(Config.load().archive_dir, [page_id])[0]
-    text = charset.decode(item.page.body, item.page.headers)
+    text = charset.decode(item.page.body, item.page.headers, item.page.url)
     if output_format != "text":
         print_lines([jsonlines.dump(_to_json(item) | {"text": text})])
         return

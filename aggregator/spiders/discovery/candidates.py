@@ -49,7 +49,7 @@ def discover(body: bytes, url: str, robots: str = "", content_type: str = "") ->
     The page itself is a listing if it links to enough stories. Raises UnreadableSource if it is not HTML.
     """
     try:
-        page = parse_html(body, content_type)
+        page = parse_html(body, content_type, url)
     except (etree.ParserError, ValueError) as error:
         raise UnreadableSource(f"{url!r} is not an HTML page ({error}). Give a home page or a section page") from error
     linked = [anchor.get("href") for anchor in page.xpath("//a[@href]") if _is_feed_anchor(anchor)]

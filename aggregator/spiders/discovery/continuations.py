@@ -189,6 +189,6 @@ def _to_elements(continuation: Continuation) -> Iterator[html.HtmlElement]:
 
 
 def _parse(page: Page) -> html.HtmlElement:
-    root: html.HtmlElement = parse_html(page.body, page.headers.get("content-type", ""))
+    root: html.HtmlElement = parse_html(page.body, page.headers.get("content-type", ""), page.url)
     etree.strip_tags(root, etree.Comment, etree.ProcessingInstruction)
     return root

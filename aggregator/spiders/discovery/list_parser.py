@@ -42,7 +42,7 @@ class ListParser:
         arguments = self.response.body, self.response.url, max_sitemap_bytes(self.spider)
         max_links = sitemaps.MAX_PAGES if self.is_whole else MAX_LINKS
         parser = partial(sitemaps.parse_sitemap, *arguments, max_links=max_links, as_listed=self.is_whole)
-        sitemap = await self._parse(parser)
+        sitemap = await self._parse(partial(parser, content_type=content_type(self.response)))
         if sitemap is not None:
             self.spider.detect_move(self.url, self.response.url, sitemap.links)
         return sitemap

@@ -9,18 +9,16 @@ from lxml import html
 from aggregator.fetch.transfer.truncation import has_feed_end_tag
 from aggregator.reading.charset import decode
 
-_DECLARATION_BYTES = 200  # the XML declaration is within these
 _UP_TO_LAST_ENTRY = re.compile(rb".*</(?:[\w-]+:)?(?:item|entry|url|sitemap)\s*>", re.IGNORECASE | re.DOTALL)
-_WIDE_CHARSET = re.compile(rb"utf-?(?:16|32)[a-z]*|ucs-?[24]", re.IGNORECASE)
 _XML_ENTITIES = frozenset((b"amp", b"lt", b"gt", b"quot", b"apos"))
 _CDATA_OR_AMPERSAND = re.compile(
     rb"<!\[CDATA\[.*?\]\]>|&(?:([a-zA-Z][a-zA-Z0-9]{1,31});|(?!#(?:\d{1,7}|[xX][0-9a-fA-F]{1,6});))", re.DOTALL
 )
 
 
-def parse_html(body: bytes, content_type: str = "") -> Any:
+def parse_html(body: bytes, content_type: str = "", url: str = "") -> Any:
     """The root element of a web page, even if it has an XML declaration. Raises ParserError if it is empty."""
-    text = decode(body, {"content-type": content_type}).replace("\0", "")
+    text = decode(body, {"content-type": content_type}, url).replace("\0", "")
     return html.document_fromstring(text.encode("utf-8", "replace"), parser=html.HTMLParser(encoding="utf-8"))
 
 
@@ -30,14 +28,6 @@ def drop_truncated_entry(body: bytes) -> bytes:
         return body
     match = _UP_TO_LAST_ENTRY.match(body)
     return match[0] if match else body
-
-
-def fix_declared_charset(body: bytes) -> bytes:
-    """Replace a declaration of UTF-16 or UTF-32 by UTF-8 if the bytes show that it is wrong."""
-    head, rest = body[:_DECLARATION_BYTES], body[_DECLARATION_BYTES:]
-    if b"\0" in head:
-        return body
-    return _WIDE_CHARSET.sub(b"utf-8", head) + rest
 
 
 def fix_entities(body: bytes) -> bytes:

@@ -47,7 +47,7 @@ def is_wordpress_page(url: str, first_url: str, number: int) -> bool:
 def merge_pages(url: str, first: bytes, others: Iterable[bytes], content_type: str) -> bytes:
     """The first page with the text of the others appended. Returns *first* unless each has exactly one article."""
     try:
-        pages = [parse_html(body, content_type) for body in (first, *others)]
+        pages = [parse_html(body, content_type, url) for body in (first, *others)]
     except etree.ParserError:  # one is empty
         return first
     articles_by_page = [_find_articles(page) for page in pages]

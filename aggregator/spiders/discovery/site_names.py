@@ -43,7 +43,7 @@ def find_site_name(page: Any, url: str, story_names: Sequence[str] = (), feed_na
 
 def list_title_parts(page: Page) -> list[str]:
     """Return the parts of the title of an HTML page or an XML feed."""
-    match = _FIRST_TITLE.search(decode(page.body, page.headers))
+    match = _FIRST_TITLE.search(decode(page.body, page.headers, page.url))
     return _split_title(plain_text(match[1])) if match else []
 
 

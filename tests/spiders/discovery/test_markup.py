@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from aggregator.spiders.discovery.markup import fix_declared_charset, fix_entities
+from aggregator.spiders.discovery.markup import fix_entities
 from aggregator.spiders.discovery.timestamps import parse_timestamp
 
 NINE_AM = datetime(2026, 6, 20, 9, tzinfo=UTC)
@@ -91,9 +91,3 @@ def test_bare_ampersands_and_html_entities_are_converted_to_xml() -> None:
 
 def test_cdata_is_left_unchanged() -> None:
     assert fix_entities(b"<![CDATA[?a=1&b=2]]>&") == b"<![CDATA[?a=1&b=2]]>&amp;"
-
-
-def test_a_utf_16_declaration_is_corrected_unless_the_bytes_are_utf_16() -> None:
-    declared = '<?xml version="1.0" encoding="UTF-16"?><rss/>'
-    assert fix_declared_charset(declared.encode()) == declared.replace("UTF-16", "utf-8").encode()
-    assert fix_declared_charset(declared.encode("utf-16")) == declared.encode("utf-16")
