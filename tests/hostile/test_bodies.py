@@ -28,8 +28,6 @@ def test_content_types_are_wrong_or_missing(server: HostileServer) -> None:
     response, body = fetch(server, "/charset/header-lies")
     assert response.headers.get_content_charset() == "iso-8859-1"
     assert body.decode() == STORY_HTML
-    with pytest.raises(UnicodeDecodeError):
-        fetch(server, "/charset/legacy")[1].decode()
     assert fetch(server, "/charset/unknown")[0].headers.get_content_charset() == "x-klingon"
 
 

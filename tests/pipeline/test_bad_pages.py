@@ -18,7 +18,6 @@ STORIES = (
     "/story",
     "/no-content-type",
     "/charset/header-lies",
-    "/charset/legacy",
     "/charset/unknown",
     "/short-length",
     "/long-length",

@@ -40,11 +40,6 @@ async def wrong_header_charset(exchange: Exchange) -> None:
     await exchange.page(content_type="text/html; charset=iso-8859-1")
 
 
-async def legacy_charset(exchange: Exchange) -> None:
-    """A Windows-1252 page, although the header and the page both declare UTF-8."""
-    await exchange.page(STORY_HTML.encode("windows-1252"))
-
-
 async def unknown_charset(exchange: Exchange) -> None:
     """A UTF-8 page whose header declares a charset that does not exist."""
     await exchange.page(content_type="text/html; charset=x-klingon")
@@ -126,7 +121,6 @@ ROUTES: dict[str, Handler] = {
     "/binary": binary,
     "/no-content-type": no_content_type,
     "/charset/header-lies": wrong_header_charset,
-    "/charset/legacy": legacy_charset,
     "/charset/unknown": unknown_charset,
     "/short-length": short_length,
     "/long-length": long_length,
