@@ -18,7 +18,9 @@ from aggregator.errors import BadInput
 from aggregator.pipeline.text_nodes import join_text_nodes
 from aggregator.reading.byline.authors import parse_names
 from aggregator.reading.markup.blocks import text_blocks
+from aggregator.reading.markup.brackets import escape_bracketed_words, remove_tags
 from aggregator.text.languages import language_code
+from aggregator.text.pasted_urls import clean_url
 from aggregator.text.printable import sanitize
 from aggregator.text.tables import parse_integer
 
@@ -94,9 +96,12 @@ def html_to_text(text: str) -> str:
 
 def parse_body(text: str) -> str:
     """Return a text without tags and entities. A plain ampersand stays, as in "Q&A" or "?year=3&section=news"."""
-    if not _HTML_TAG.search(text):
-        text = _ENTITY.sub(_decode_entity, text)
-    return html_to_text(text)
+    if not _HTML_TAG.search(escape_bracketed_words(text)):
+        text = _ENTITY.sub(_decode_entity, text)  # this may bring out tags
+    markup = escape_bracketed_words(text)
+    if _HTML_TAG.search(markup):
+        return html_to_text(markup)
+    return text.replace("\r\n", "\n").strip()
 
 
 def _decode_entity(entity: re.Match[str]) -> str:
@@ -107,12 +112,15 @@ def _decode_entity(entity: re.Match[str]) -> str:
 def parse_title(value: object) -> str:
     """Return a title as one line of plain text, without tags or entities."""
     text = sanitize(str(value or ""))
-    text = unescape(html_to_text(text))
+    text = escape_bracketed_words(text)
+    text = html_to_text(text) if _HTML_TAG.search(text) else remove_tags(text)
+    text = unescape(text)
     return " ".join(text.split())
 
 
 def parse_url(text: str) -> str:
     """Return a URL, with "https://" added if it has no scheme. Raises BadInput if the text doesn't look like one."""
+    text = clean_url(text)
     if "://" not in text and "." not in text:
         raise BadInput(f"url: {text[:80]!r} is not a URL; write it as https://outlet.example/story")
     if _SCHEME.match(text):

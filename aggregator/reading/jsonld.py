@@ -8,6 +8,7 @@ from html import unescape
 from typing import Any
 
 from aggregator.reading.charset import fix_mojibake
+from aggregator.reading.markup.brackets import remove_cdata_marks, remove_tags
 
 MAX_BLOCK_CHARS = 1_000_000  # longer blocks are product lists
 MAX_BODY_CHARS = 400_000
@@ -29,8 +30,6 @@ BODY_KEY = "articleBody"
 NAME_KEYS = ("name", "displayName", "fullName", "full_name", "display_name")
 NAME_PART_KEYS = ("givenName", "familyName")
 PICTURE_JOB = re.compile(r"photo|fotogra|illustrat", re.IGNORECASE)
-TAG = re.compile(r"</?[a-zA-Z][^<>]*>|<!\[CDATA\[|\]\]>")
-END_TAG_BEFORE_PUNCTUATION = re.compile(r"</[a-zA-Z]+>(?=[^\w\s<])")
 DECODER = json.JSONDecoder(strict=False)
 
 Node = dict[str, Any]
@@ -66,7 +65,7 @@ def plain_text(value: Any) -> str:
         return ""
     text = fix_mojibake(unescape(unescape(str(value))))
     if "<" in text:
-        text = TAG.sub(" ", END_TAG_BEFORE_PUNCTUATION.sub("", text))
+        text = remove_tags(remove_cdata_marks(text))
     return " ".join(text.split())
 
 

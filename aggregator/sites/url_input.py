@@ -7,6 +7,7 @@ from urllib.parse import unquote
 
 from aggregator.errors import BadInput
 from aggregator.spiders.discovery.links import absolute_url
+from aggregator.text.pasted_urls import flatten_links, unescape_ampersands
 from aggregator.text.suffixes import registered_domain
 from aggregator.text.urls import strip_trackers
 
@@ -40,14 +41,16 @@ class NamedUrl:
 
 def find_urls(text: str) -> Iterator[NamedUrl]:
     """The URLs in a line of text, made absolute. URLs without a scheme count only if the line has none with one."""
+    text = flatten_links(text)
     matches = list(_FULL_URL.finditer(text))
     if not matches:
         matches = [match for match in _URL_WITHOUT_SCHEME.finditer(text) if match["rest"] or _is_host(match["host"])]
     for match in matches:
         raw_url = _strip_trailing_punctuation(match[0])
-        wrapper = _WRAPPER_URL.match(raw_url)
-        target = unquote(wrapper["target"]) if wrapper else raw_url
-        url = absolute_url(target, "") or absolute_url(f"http://{raw_url}", "")
+        address = unescape_ampersands(raw_url)
+        wrapper = _WRAPPER_URL.match(address)
+        target = unquote(wrapper["target"]) if wrapper else address
+        url = absolute_url(target, "") or absolute_url(f"http://{address}", "")
         if url:
             end = match.start() + len(raw_url)
             yield NamedUrl(url, _find_name(text[: match.start()], text[end:]))
