@@ -22,8 +22,9 @@ from aggregator.archive import packed
 from aggregator.archive.partial_pages import is_partial
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.model import Page
+from aggregator.text.files import GZIP_MAGIC
 
-GZIP_MAGIC, ZIP_MAGIC, WARC_MAGIC = b"\x1f\x8b", b"PK", b"WARC/"
+ZIP_MAGIC, WARC_MAGIC = b"PK", b"WARC/"
 BLOCK_BYTES = 1 << 16
 MAX_HEAD_BYTES = 1 << 20  # of the headers of one record, which the parser would read without a limit
 _HTTP_PARSER = StatusAndHeadersParser(["HTTP/"], verify=False)

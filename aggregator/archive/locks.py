@@ -11,6 +11,8 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import BinaryIO
 
+from aggregator.errors import BadInput
+
 
 def open_lockable(path: Path) -> BinaryIO:
     """Open an existing file for reading, and for writing too if that is allowed, as an exclusive lock on NFS needs."""
@@ -35,6 +37,17 @@ def lock_across_machines(lock_file: Path, operation: int) -> Iterator[None]:
         with suppress(FileNotFoundError, NotADirectoryError, PermissionError):
             file = stack.enter_context(open_lockable(lock_file))
             fcntl.flock(file, operation)
+        yield
+
+
+@contextmanager
+def lock_or_refuse(lock_file: Path, message: str) -> Iterator[None]:
+    """Create and lock a file for the block. Raises BadInput with this message if another process has locked it."""
+    with lock_file.open("wb") as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise BadInput(message) from None
         yield
 
 

@@ -4,7 +4,8 @@ import re
 import zlib
 from collections.abc import Mapping
 
-GZIP_MAGIC = b"\x1f\x8b"
+from aggregator.text.files import GZIP_MAGIC
+
 TAIL_BYTES = 4096  # in which the end of the document is looked for; scripts and comments may follow it
 _DOCUMENT_END = re.compile(rb"</(?:body|html)\s*>", re.IGNORECASE)
 _FIRST_CHUNK = re.compile(rb"[0-9a-f]+(?:;.*)?\r\n", re.IGNORECASE)

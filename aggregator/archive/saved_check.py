@@ -13,8 +13,8 @@ from warcio.archiveiterator import ArchiveIterator
 from warcio.statusandheaders import StatusAndHeaders
 from warcio.warcwriter import WARCWriter
 
-from aggregator.archive.foreign import GZIP_MAGIC
 from aggregator.errors import BadInput
+from aggregator.text.files import GZIP_MAGIC
 from aggregator.version import __version__
 
 MAX_BYTES = 64 << 20  # of a file without compression

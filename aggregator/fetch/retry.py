@@ -1,9 +1,7 @@
 """Downloader middleware that retries failed requests, with backoff and Retry-After."""
 
-import email.utils
 import random
 import time
-from datetime import UTC
 from typing import cast
 from urllib.parse import urlsplit
 
@@ -15,6 +13,7 @@ from scrapy.http import Request, Response
 from aggregator.errors import BLOCKED_STATUSES
 from aggregator.fetch.addon import get_addon, get_throttles
 from aggregator.fetch.throttle import HostThrottle
+from aggregator.text.http_headers import retry_after_s
 
 BUSY_STATUSES = (429, 503)
 CONDITIONAL_HEADERS = ("If-None-Match", "If-Modified-Since")
@@ -22,23 +21,6 @@ JITTER = 0.5  # a pause varies by this share, so that many crawlers do not come 
 BACKOFF_MAX_S = 60.0
 # A key of `Request.meta`. A further page of a story may be for members, so its refusal says nothing about first pages.
 IS_FURTHER_PAGE = "is_further_page"
-
-
-def retry_after_s(value: bytes | None, now_s: float) -> float | None:
-    """Parse a Retry-After header, which has seconds or an HTTP date. None if it is invalid, 0 for a past date.
-
-    now_s: seconds since 1970.
-    """
-    text = (value or b"").decode("latin-1").strip()
-    if text.isascii() and text.isdigit():
-        return float(text[:9])
-    try:
-        date = email.utils.parsedate_to_datetime(text)
-        if date.tzinfo is None:  # the asctime format has no zone
-            date = date.replace(tzinfo=UTC)
-        return max(0.0, date.timestamp() - now_s)
-    except (ValueError, OverflowError):
-        return None
 
 
 def _requested_pause_s(response: Response) -> float | None:

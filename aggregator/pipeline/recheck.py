@@ -6,6 +6,7 @@ from datetime import UTC, datetime, time, timedelta
 
 from aggregator.drops import TakedownRequested
 from aggregator.model import PageRecord
+from aggregator.text.pauses import growing_pause
 
 RECHECK_AGES_H = (1.0, 6.0, 24.0, 72.0)  # hours after publication; most corrections are made on the first day
 MAX_FAILURES = 6  # a page is dead after so many in a row; with the pauses below, they take 5 hours
@@ -61,8 +62,7 @@ def after_failure(
     if is_missing_story:
         pause = MISSING_STORY_PAUSES[record.failures]
     else:
-        doublings = min(record.failures, 20)  # many more would overflow a timedelta
-        pause = min(FIRST_PAUSE * 2.0**doublings, MAX_PAUSE)
+        pause = growing_pause(failures, first=FIRST_PAUSE, longest=MAX_PAUSE)
     return replace(record, checked=now, failures=failures, last_failure=reason, next_due=now + pause)
 
 

@@ -2,12 +2,14 @@
 
 import gc
 import sys
-from collections import OrderedDict
 from collections.abc import Hashable
 from math import inf
+from operator import itemgetter
 from threading import Lock
 from types import FunctionType, MethodType, ModuleType
 from typing import Generic, TypeVar
+
+from cachetools import LRUCache
 
 V = TypeVar("V")
 _CODE = (type, ModuleType, FunctionType, MethodType)  # these lead to everything else in the process
@@ -18,40 +20,27 @@ class SizedCache(Generic[V]):
 
     def __init__(self, max_bytes: int, max_entries: float = inf) -> None:
         self.max_entries = max_entries
-        self._max_bytes = max_bytes
         self._lock = Lock()
-        self._entries: OrderedDict[Hashable, tuple[V, int]] = OrderedDict()
-        self._size_bytes = 0
+        self._entries = LRUCache[Hashable, tuple[V, float]](max_bytes, getsizeof=itemgetter(1))
 
     def get(self, key: Hashable) -> V | None:
         """Return the value of a key, or None if it is not cached."""
         with self._lock:
             entry = self._entries.get(key)
-            if entry is None:
-                return None
-            self._entries.move_to_end(key)
-            return entry[0]
+        return entry[0] if entry else None
 
     def put(self, key: Hashable, value: V, size_bytes: int) -> None:
         """Replace the value of a key. A value that is larger than the whole cache is not kept."""
+        weight = max(size_bytes, self._entries.maxsize // self.max_entries)  # this also limits the number of entries
         with self._lock:
-            self._remove(key)
-            if size_bytes > self._max_bytes:
-                return
-            self._entries[key] = value, size_bytes
-            self._size_bytes += size_bytes
-            while self._size_bytes > self._max_bytes or len(self._entries) > self.max_entries:
-                self._remove(next(iter(self._entries)))
+            self._entries.pop(key, None)
+            if weight <= self._entries.maxsize:
+                self._entries[key] = value, weight
 
     def clear(self) -> None:
         """Remove all values."""
         with self._lock:
             self._entries.clear()
-            self._size_bytes = 0
-
-    def _remove(self, key: Hashable) -> None:
-        if entry := self._entries.pop(key, None):
-            self._size_bytes -= entry[1]
 
 
 def measure_bytes(value: object) -> int:

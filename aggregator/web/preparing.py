@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from math import inf
 from threading import Event, Lock, Thread
 
+from cachetools import FIFOCache
+
 from aggregator.errors import AggregatorError
 from aggregator.service.cache import CacheUse
 from aggregator.service.context import AppContext
@@ -49,7 +51,7 @@ class PagePreparer:
         self._reloader = reloader
         self._clock = clock
         self._lock = Lock()
-        self._pages: dict[Hashable, _ReadPage] = {}
+        self._pages = FIFOCache[Hashable, _ReadPage](MAX_PAGES)
         self._open_requests = 0
         self._last_response_s = -inf
         self._put_off_since_s = inf
@@ -60,8 +62,6 @@ class PagePreparer:
         with self._lock:
             self._pages.pop(key, None)
             self._pages[key] = _ReadPage(load, self._clock(), use)
-            if len(self._pages) > MAX_PAGES:
-                del self._pages[next(iter(self._pages))]
 
     @contextmanager
     def giving_way(self) -> Iterator[None]:

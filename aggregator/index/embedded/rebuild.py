@@ -1,13 +1,13 @@
 """`aggregator index rebuild`: builds a new full-text index while other processes keep using the old one."""
 
-import fcntl
 import shutil
 import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from pathlib import Path
 
-from aggregator.errors import BadInput, IndexUnavailable
+from aggregator.archive.locks import lock_or_refuse
+from aggregator.errors import IndexUnavailable
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextWriter, WriterBusy, new_folder_name
 from aggregator.index.embedded.indexer import LOCK_POLL_S, lock_timeout_s
 from aggregator.index.embedded.storage import SqliteStorage
@@ -51,16 +51,9 @@ class FulltextRebuilder:
                 if folder.name != current_name:
                     shutil.rmtree(folder, ignore_errors=True)
 
-    @contextmanager
-    def _rebuild_lock(self) -> Iterator[None]:
-        with (self._folder / "rebuild.lock").open("w") as file:
-            try:
-                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            except BlockingIOError:
-                raise BadInput(
-                    f"INDEX: {self._folder} is being rebuilt by another process; wait for it to finish"
-                ) from None
-            yield
+    def _rebuild_lock(self) -> AbstractContextManager[None]:
+        refusal = f"INDEX: {self._folder} is being rebuilt by another process; wait for it to finish"
+        return lock_or_refuse(self._folder / "rebuild.lock", refusal)
 
     def _fill(self, new_index: FulltextIndex, on_progress: Callable[[str], None]) -> int:
         count = 0

@@ -13,9 +13,9 @@ from typing import Self
 
 from aggregator.config.times import QuietHours
 from aggregator.schedule.timing.rhythm import A_DAY, HOUR, Rhythm
+from aggregator.text.pauses import growing_pause
 
 HOT_FACTOR = 2.0  # a site that covers a hot event is crawled this much more often
-MAX_DOUBLINGS = 10  # each failure in a row doubles the interval, but only this many times
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,10 +67,8 @@ class CrawlBudget:
 
     def with_backoff(self, last_start: datetime, interval: timedelta, failures: int) -> datetime:
         """Return the end of an interval, moved out of the quiet hours. Each failure doubles it, up to a day."""
-        if failures:
-            doublings = min(failures, MAX_DOUBLINGS)
-            longest = max(interval, A_DAY)  # an interval of more than a day stays as it is
-            interval = min(interval * 2**doublings, longest)
+        longest = max(interval, A_DAY)  # an interval of more than a day stays as it is
+        interval = growing_pause(failures + 1, first=interval, longest=longest)
         return self.limits.quiet.postpone(last_start + interval, self.limits.zone)
 
     def _time_to_earn(self, crawls: float, rhythm: Rhythm, start: datetime) -> timedelta:

@@ -1,9 +1,10 @@
 """The user name and password in the URL of a private feed. They stay in the spec, and travel only in a header."""
 
 import re
-from base64 import b64encode
 from collections.abc import Iterable
-from urllib.parse import unquote_to_bytes, urlsplit
+from urllib.parse import urlsplit
+
+from aggregator.text.http_headers import basic_auth_headers
 
 _CREDENTIALS = re.compile(r'(?<=://)([^/\s<>"]*)@')
 
@@ -32,7 +33,7 @@ def authorization_headers(url: str) -> dict[str, str]:
     if match is None:
         return {}
     user, _, password = match[1].partition(":")
-    return {"Authorization": f"Basic {b64encode(unquote_to_bytes(f'{user}:{password}')).decode()}"}
+    return basic_auth_headers(user, password)
 
 
 def _origin(url: str) -> tuple[str, str] | None:

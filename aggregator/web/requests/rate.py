@@ -3,9 +3,9 @@
 import ipaddress
 import threading
 import time
-from collections import OrderedDict
 from collections.abc import Callable
 
+from cachetools import LRUCache
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from aggregator.web.requests.problem import Problem
@@ -22,7 +22,7 @@ class TokenBuckets:
         self._per_second, self._clock = per_second, clock
         self._capacity = capacity or max(1.0, per_second * BURST_S)
         self._lock = threading.Lock()
-        self._buckets: OrderedDict[str, tuple[float, float]] = OrderedDict()  # tokens, time of the last request
+        self._buckets = LRUCache[str, tuple[float, float]](MAX_CLIENTS)  # tokens, time of the last request
 
     def wait_s(self, client: str) -> float:
         """Take a token and return 0, or return the seconds until the client has one."""
@@ -32,9 +32,6 @@ class TokenBuckets:
             tokens = min(capacity, tokens + (now - last_seen) * self._per_second)
             is_allowed = tokens >= 1.0
             self._buckets[client] = (tokens - 1.0 if is_allowed else tokens, now)
-            self._buckets.move_to_end(client)
-            if len(self._buckets) > MAX_CLIENTS:
-                self._buckets.popitem(last=False)
         return 0.0 if is_allowed else (1.0 - tokens) / self._per_second
 
     def refund(self, client: str) -> None:
