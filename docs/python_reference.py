@@ -16,6 +16,7 @@ SUPPORTED: dict[str, dict[str, tuple[str, ...]]] = {
         "aggregator:frame": (),
         "aggregator:NewsIndex": (),
         "aggregator:Story": ("credits", "label", "sentence", "speaker", "to_dict"),
+        "aggregator:Change": (),
         "aggregator:Tag": (),
         "aggregator:Event": (),
         "aggregator:Celebrity": (),
