@@ -1,6 +1,5 @@
 """Reads people from an external file: the result of a Wikidata query, a Pantheon CSV, or a user's own table."""
 
-import json
 import re
 import unicodedata
 from collections.abc import Callable, Container, Iterator, Sequence
@@ -19,6 +18,7 @@ from aggregator.people.spelling.fold import key
 from aggregator.text import tables
 from aggregator.text.encodings import detect_encoding
 from aggregator.text.files import readable_file
+from aggregator.text.json_lists import BadItem, read_items
 from aggregator.text.tables import Row as TableRow
 from aggregator.text.tables import parse_integer
 
@@ -34,8 +34,6 @@ _FORBIDDEN_IN_NAMES = {*"{};", REPLACEMENT_CHARACTER}
 _EMOJI_JOINERS = "\u200d\ufe0f"
 _JSON_START = re.compile(r"\s*(?:\[|\{(?!\\rtf))")
 _ARRAY_START = re.compile(r'\s*(?:\[|\{.*?"bindings"\s*:\s*\[)', re.DOTALL)
-_ITEM_SEPARATOR = re.compile(r"[ \t\r\n,]*")
-_NEXT_OBJECT = re.compile(r"\}\s*,\s*\{")
 _WIKIDATA_ITEM = re.compile(r"(?:https?://www\.wikidata\.org/(?:entity|wiki)/)?(Q[1-9][0-9]{0,11})")
 _ISO_DATE = re.compile(r"\+?([0-9]{3,4})(?:-[0-9T:.Z-]*)?")
 _YEAR = re.compile(r"(?<!\d)(?:1[0-9]{3}|20[0-9]{2})(?!\d)")
@@ -93,6 +91,8 @@ def read_rows(
                 encoding = detect_encoding(path)
                 with path.open(encoding=encoding.charset, errors=encoding.errors) as text:
                     if _JSON_START.match(text.read(CHUNK_CHARS)):
+                        if encoding.warning:
+                            on_warning(encoding.warning)
                         text.seek(0)
                         yield from _read_json_rows(text, path)
                         return
@@ -113,8 +113,10 @@ def _read_table_or_list(path: Path, warn: tables.Warn, known_names: Container[st
 
 def _read_json_rows(file: TextIO, path: Path) -> Iterator[Row]:
     for number, item in enumerate(_stream_json_array(file, path), 1):
-        if isinstance(item, InvalidRow):
-            yield InvalidRow(number, item.reason)
+        if isinstance(item, BadItem) and item.is_last:
+            yield InvalidRow(number, "is truncated or not valid JSON; the rest of the file was skipped")
+        elif isinstance(item, BadItem):
+            yield InvalidRow(number, "is not valid JSON")
         elif not isinstance(item, dict) or not item:
             yield InvalidRow(number, "is empty or not a JSON object")
         else:
@@ -123,8 +125,7 @@ def _read_json_rows(file: TextIO, path: Path) -> Iterator[Row]:
 
 
 def _stream_json_array(file: TextIO, path: Path) -> Iterator[Any]:
-    """The items of the array of rows, read in chunks. A malformed item yields an `InvalidRow`."""
-    decoder = json.JSONDecoder()
+    """The items of the array of rows, read in chunks. A malformed item yields a `BadItem`."""
     buffer = file.read(CHUNK_CHARS)
     array_start = _ARRAY_START.match(buffer)
     if not array_start:
@@ -132,27 +133,7 @@ def _stream_json_array(file: TextIO, path: Path) -> Iterator[Any]:
             f"{str(path)!r} contains no list of rows. Use the JSON or CSV result of the query that `aggregator people "
             "import --query` prints, a Pantheon CSV, or a table with the columns name, other names, occupation and born"
         )
-    position, is_at_eof = array_start.end(), False
-    while True:
-        if separator := _ITEM_SEPARATOR.match(buffer, position):
-            position = separator.end()
-        if buffer.startswith("]", position):
-            return
-        try:
-            item, position = decoder.raw_decode(buffer, position)
-        except (ValueError, RecursionError) as error:
-            error_position = error.pos if isinstance(error, json.JSONDecodeError) else position
-            if next_object := _NEXT_OBJECT.search(buffer, error_position):
-                position = next_object.end() - 1
-                yield InvalidRow(0, f"is not valid JSON ({error})")
-            elif is_at_eof or len(buffer) - position > MAX_ROW_CHARS:
-                yield InvalidRow(0, "is truncated or not valid JSON; the rest of the file was skipped")
-                return
-            else:
-                chunk = file.read(CHUNK_CHARS)
-                buffer, position, is_at_eof = buffer[position:] + chunk, 0, not chunk
-            continue
-        yield item
+    return read_items(file, buffer[array_start.end() :], MAX_ROW_CHARS)
 
 
 def _cell_text(value: object) -> str:
