@@ -7,13 +7,15 @@ from aggregator.search.meaning import Interpretation
 
 
 def describe_interpretation(meaning: Interpretation) -> Iterator[str]:
-    """A note for each topic, and for each name that was corrected, is ambiguous or was not used."""
+    """A note for each topic and corrected word, and for each name that was corrected, is ambiguous or was not used."""
+    for typed, meant in meaning.corrections:
+        yield _describe_correction(typed, meant)
     for _, kind in meaning.happenings:
         topic = f"“{HAPPENINGS[kind].topic}” (happening:{kind})"
         yield f"Filtered by the topic {topic}. Put the words in quotes to search for them."
     for chip in meaning.names:
         if chip.meant:
-            yield f"Showing results for {chip.meant} instead of {chip.text!r}."
+            yield _describe_correction(chip.text, chip.meant)
         elif not chip.is_used:
             slug, name = chip.people[0]
             yield f"Searched for {chip.text!r} as a word. For {name}, search for celebrity:{slug}."
@@ -27,3 +29,7 @@ def describe_partial_matches(complete_matches: int) -> str:
         return "No story matches all terms. These are partial matches."
     stories_match = "story matches" if complete_matches == 1 else "stories match"
     return f"{complete_matches} {stories_match} all terms. Partial matches follow."
+
+
+def _describe_correction(typed: str, meant: str) -> str:
+    return f"Showing results for {meant} instead of {typed!r}."

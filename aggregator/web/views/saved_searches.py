@@ -25,7 +25,9 @@ def pin_filters(context: AppContext, params: SearchParams) -> SearchParams:
 
 
 def pin_words(query: str, result: SearchResult) -> str:
-    """Return the query with the name that the reader saw in place of a misspelt name, half a name or a hashtag."""
+    """Return the query with what the reader saw in place of a misspelt word or name, half a name or a hashtag."""
+    for typed, meant in result.interpretation.corrections:
+        query = _replace_name(query, typed, meant)
     for chip in result.interpretation.names:
         if chip.is_used and chip.meant:
             query = _replace_name(query, chip.text, chip.meant)
@@ -62,7 +64,7 @@ def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_t
 
 
 def build_watch_query(context: AppContext, params: SearchParams, result: SearchResult) -> str:
-    """The search as a query for a watch. Misspelt names are corrected, because a watch doesn't guess."""
+    """The search as a query for a watch. Misspellings are corrected, because a watch doesn't guess."""
     phrase = result.interpretation.phrase
     words = f'"{phrase}"' if " " in phrase else params.q  # one word keeps its synonyms
     words = pin_words(words, result)  # also for a followed search, whose words `pin_fields` leaves alone

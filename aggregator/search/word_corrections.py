@@ -1,0 +1,75 @@
+"""Corrects the words of a query that neither a dictionary nor a story has."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+
+from rapidfuzz.distance import OSA
+
+from aggregator.index import Index, Search
+from aggregator.people import Gazetteer
+from aggregator.people.matching.meanings import get_meanings
+from aggregator.people.spelling.fold import key
+from aggregator.query.analysis import allowed_edits, fuzzy_matches, normalize_word, words
+from aggregator.query.nodes import Fuzzy, Node, Words, all_of, conditions
+from aggregator.search.common_words import find_corrections
+from aggregator.search.meaning import Interpretation
+from aggregator.search.name_words import is_given_name, is_ordinary
+from aggregator.text.wordlists import load_dictionary
+
+SAMPLE_STORIES = 10  # the newest with a similar word
+
+
+def find_word_corrections(
+    index: Index, gazetteer: Gazetteer, query: Node, meaning: Interpretation, is_indexed: Callable[[str], bool]
+) -> dict[str, str]:
+    """Return the word that is meant by each misspelt word of a parsed query.
+
+    meaning: that of the query, whose names are left alone. is_indexed: tells whether any story has a word.
+    """
+    in_names = {word for chip in meaning.names for word in key(chip.text).split()}
+    corrections = {}
+    for word in dict.fromkeys(_list_plain_words(query)):
+        if key(word) in in_names or not _may_be_misspelt(word, gazetteer) or is_indexed(word):
+            continue
+        if meant := _find_meant_word(index, word):
+            corrections[word] = meant.capitalize() if word.istitle() else meant
+    return corrections
+
+
+def replace_words(query: Node, corrections: Mapping[str, str]) -> Node:
+    """Return the query with its plain words corrected."""
+
+    def correct(part: Node) -> Node:
+        if not isinstance(part, Words) or part.field is not None:
+            return part
+        return replace(part, text=" ".join(corrections.get(word, word) for word in part.text.split()))
+
+    return all_of(*map(correct, conditions(query)))
+
+
+def _list_plain_words(query: Node) -> Iterator[str]:
+    for part in conditions(query):
+        if isinstance(part, Words) and part.field is None:
+            yield from part.text.split()
+
+
+def _may_be_misspelt(word: str, gazetteer: Gazetteer) -> bool:
+    """A real word or name that no story has is no mistake: "charged" must not count the stories with "changed"."""
+    if not word.isalpha() or not allowed_edits(word):
+        return False
+    folded = key(word)
+    if folded in load_dictionary() or is_ordinary(folded):
+        return False
+    return not is_given_name(folded) and folded not in get_meanings(gazetteer).surnames
+
+
+def _find_meant_word(index: Index, word: str) -> str:
+    """Return the closest common word, or else the closest word of the newest stories. It is empty if none is close."""
+    if common := find_corrections(index, word):
+        return common[0]
+    typed, edits = normalize_word(word), allowed_edits(word)
+    hits = index.search(Search(Fuzzy(word, edits), "newest", SAMPLE_STORIES)).hits
+    counts = Counter(term.text for hit in hits for term in words(f"{hit.story.title} {hit.story.body}"))
+    similar = fuzzy_matches(typed, list(counts), edits)
+    return min(similar, key=lambda other: (OSA.distance(typed, other), -counts[other], other), default="")
