@@ -70,7 +70,7 @@ def test_a_copy_is_no_later_story(index: Index) -> None:
 def test_a_card_has_one_link_to_our_own_page(index: Index, path: str) -> None:
     (card,) = get_page(load(index, NEWS, DETAIL), path).cssselect("article")
     assert [(link.text, link.get("href")) for link in card.cssselect(".sources > p a")] == [
-        ("2 outlets", "/clusters/quay")
+        ("2 outlets", "/clusters/quay?story=quay")
     ]
 
 

@@ -87,7 +87,7 @@ def test_a_line_has_its_outlets_and_the_denial_of_its_headline(index: Index) -> 
     assert [link.get("href") for link in line.cssselect("a")][:3] == [
         "https://quay.example/quay",
         answer.url,
-        "/clusters/quay",
+        "/clusters/quay?story=quay",
     ]
     assert denial.sentence in get_text(line.cssselect(".denial")[0])
 

@@ -23,7 +23,7 @@ def test_a_headline_links_to_its_article_and_our_page_is_linked_too(index: Index
     add_stories(index, [STORY])
     headlines, links = list_targets(index, path)
     assert headlines == {STORY.url}
-    assert links & {f"/stories/{STORY.id}", f"/clusters/{STORY.id}"}
+    assert links & {f"/stories/{STORY.id}", f"/clusters/{STORY.id}?story={STORY.id}"}
 
 
 @pytest.mark.parametrize("path", ["/search?q=bakery", f"/clusters/{STORY.id}"])

@@ -64,7 +64,7 @@ def test_a_year_has_the_news_in_order_without_reviews_and_round_ups(year):
 def test_a_line_has_the_day_of_its_story_and_links_to_the_whole_event(year):
     (line,) = read_lines(get_page(year, f"{HERS}?since=2025-03-16&until=2025-03-31")).values()
     assert get_text(line).startswith(f"{HER} keeps the piano in her divorce outlet0, 17 March ")
-    assert line.cssselect("a.ours")[0].get("href") == f"/clusters/{story_id(DIVORCE)}"
+    assert line.cssselect("a.ours")[0].get("href").startswith(f"/clusters/{story_id(DIVORCE)}?story=")
 
 
 def test_an_outcome_inside_another_event_gets_a_line(year):
