@@ -51,6 +51,7 @@ from aggregator.revisions.marks import story_marks
 from aggregator.search.analytics.timeline import Unit, choose_chart_unit, count_over_time
 from aggregator.search.lookup import NEAREST, find_name, find_unlisted_name, resolve_names
 from aggregator.search.sites import find_outlet_names
+from aggregator.search.untagged import count_untagged
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 from aggregator.text.urls import join_url
@@ -137,6 +138,8 @@ def build_report(
     builder = _SectionBuilder(index, clock, current, unit, chart_unit, query, lambda site: sanitize(outlet(site)))
     is_long_list = len(subjects) > MAX_FULL_SECTIONS
     sections = [builder.build(subject, with_stories, is_short=is_long_list) for subject in subjects.values()]
+    if not is_long_list:
+        sections = [_note_untagged(section, index, gazetteer, query, _to_query(current)) for section in sections]
     anybody = any_of(subject.named for subject in subjects.values())
     together = builder.count_figures("All together", anybody) if is_long_list else None
     total = sum(section.totals.stories for section in sections) or 1
@@ -155,6 +158,14 @@ def name_rosters(report: CoverageReport, names: Sequence[str], gazetteer: Gazett
     if member_ids != {person.id for person in report.people if person.kind != "search"}:
         return report
     return replace(report, rosters=tuple(sanitize(name) for name in members if members[name]))
+
+
+def _note_untagged(section: PersonCoverage, index: Index, gazetteer: Gazetteer, *conditions: Node) -> PersonCoverage:
+    """Return a person's section with a note on the headlines that have the name, but aren't counted."""
+    untagged = count_untagged(index, gazetteer, section.id, *conditions) if section.has_tag else None
+    if untagged is None:
+        return section
+    return replace(section, note=sanitize(f"{section.note} {untagged.note}".strip()), untagged=untagged.count)
 
 
 def _was_collected(index: Index, period: ReportPeriod) -> bool:
@@ -336,6 +347,7 @@ class _SectionBuilder:
                 at=self._local_time(story),
                 stories=self._total(all_of(stories, Exact(field, id))),
                 caveats=caveats[story.id].localize(self.outlet, self.clock.zone),
+                story=story.id,
             )
 
     def _list_stories(self, stories: Node, headlined: Node, subject: _Subject) -> Iterator[ReportStory]:

@@ -46,11 +46,13 @@ def _column_widths(rows: list[tuple[Cell, ...]]) -> list[int]:
 
 
 def _summary(report: CoverageReport) -> Rows:
+    untagged = {person.id: person.untagged for person in report.people if person.untagged}
     yield (
         *("person", "stories", "stories before", "events", "events before", "outlets", "outlets before"),
         *("share in %", "period", "period before", "time zone"),
         *(("counts only",) if report.condition else ()),
         *("reprints", "reprints before", "outlets with reprints included"),
+        *(("further headlines with the name but not the tag",) if untagged else ()),
     )
     for person in report.rows:
         now = astuple(person.totals)
@@ -66,6 +68,7 @@ def _summary(report: CoverageReport) -> Rows:
             person.reprints,
             person.previous_reprints if report.has_comparison else "",
             person.outlets_with_reprints,
+            *((untagged.get(person.id, 0),) if untagged and isinstance(person, PersonCoverage) else ()),
         )
 
 

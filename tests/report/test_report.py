@@ -148,7 +148,7 @@ def test_the_mail_contains_the_report_and_escapes_headlines(report: CoverageRepo
     page = html.fromstring(mail.html)
     assert not page.cssselect("script")
     assert HOSTILE in page.text_content()
-    assert "No story of this period names Kit Ambrose." in page.text_content()
+    assert "No story of this period is tagged with Kit Ambrose." in page.text_content()
     assert "https://news.example/threads/suit" in page.xpath("//a/@href")
     assert mail.data["people"][0]["totals"] == {"stories": 5, "events": 3, "outlets": 2}
 
