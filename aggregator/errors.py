@@ -70,6 +70,10 @@ class BadInput(AggregatorError):
     """A file, a line or an option that cannot be read."""
 
 
+class SwappedTimes(BadInput):
+    """The start of a period is not before its end."""
+
+
 def describe_error(error: BaseException) -> str:
     """Return the message of one of our errors. For any other, return its type and message, without URL passwords."""
     if isinstance(error, AggregatorError):

@@ -81,13 +81,6 @@ def facet_counts(context: AppContext, result: IndexResponse) -> dict[str, tuple[
     }
 
 
-def claim_counts(context: AppContext, result: SearchResult) -> tuple[FacetCount, ...]:
-    """The number of matching stories for each value of the `claim` filter that has any."""
-    totals = context.index.count_each(result.search, [Exact("is", value) for value in CLAIM_FILTER_NAMES])
-    counts = zip(CLAIM_FILTER_NAMES.items(), totals, strict=True)
-    return tuple(FacetCount(value, name, total) for (value, name), total in counts if total)
-
-
 def link_untagged(context: AppContext, params: SearchParams, result: SearchResult, untagged: UntaggedHeadlines) -> str:
     """Return the URL of the same search with a person's untagged headlines in place of the person.
 

@@ -1,18 +1,31 @@
 """Builds the filters above the results of a search: what is chosen, and what else can be."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from aggregator.index import Search
 from aggregator.query.keywords import FACET_HEADINGS, KEYWORDS
-from aggregator.query.nodes import And, Everything, Exact, Node, Or, all_of, wanted_values, without_preferences
+from aggregator.query.nodes import (
+    And,
+    Everything,
+    Exact,
+    Node,
+    Or,
+    all_of,
+    conditions,
+    wanted_values,
+    without_preferences,
+)
 from aggregator.query.periods import find_period
+from aggregator.query.states import COPY
 from aggregator.search import SearchResult
 from aggregator.service.context import AppContext
 from aggregator.web.requests.parameters import FILTER_FIELDS, SearchParams
 from aggregator.web.views.lookup import FACETS, display_value, facet_counts
+from aggregator.web.views.quotations import CLAIM_FILTER_NAMES
 from aggregator.web.views.schemas import FacetCount
 
+MAX_CHOICES = 8  # in a group of the menu, and in the list of people
 HEADINGS = {"claim": "Labels", **FACET_HEADINGS}
 _ORDER_NAMES = {"newest": "newest first", "oldest": "oldest first"}
 _GRANULARITY_NAMES = {"story": "every story", "copy": "with duplicates"}
@@ -29,7 +42,7 @@ class FilterChip:
 
 @dataclass(frozen=True, slots=True)
 class FilterMenus:
-    """The filters of a search.
+    """The filters of a search. Each value has the total of the search behind its link, or 0 if that isn't known.
 
     outlet_names: of the chosen outlets.
     outlets: those that have a match, whichever one is chosen. people: the others whom the matches name.
@@ -48,26 +61,67 @@ class FilterMenus:
     words_have_outlet: bool
 
 
+@dataclass(frozen=True, slots=True)
+class ChoiceCounts:
+    """What the facets of a search can't tell. Values without a match are left out.
+
+    topics: beside a person, only that person's own; otherwise None.
+    hides_copies: a duplicate matches, but isn't counted. A narrower search may show it in place of its original.
+    """
+
+    claims: Sequence[FacetCount]
+    topics: Sequence[FacetCount] | None
+    hides_copies: bool
+
+
+def count_choices(context: AppContext, result: SearchResult) -> ChoiceCounts:
+    """Count the labels, the own topics and the duplicates among the matches. That takes one request."""
+    claims = [FacetCount(value, name, 0) for value, name in CLAIM_FILTER_NAMES.items()]
+    topics = facet_counts(context, result.response).get("happening", ()) if result.person_ids else ()
+    topics = topics[:MAX_CHOICES]
+    # A topic is bound to the people of its own condition, so each one needs them again.
+    parts = conditions(without_preferences(result.search.query))
+    people = [part for part in parts if any(wanted_values(part, "celebrity", "about"))]
+    queries = [
+        Exact("is", COPY),
+        *(Exact("is", claim.value) for claim in claims),
+        *(all_of(*people, Exact("happening", topic.value)) for topic in topics),
+    ]
+    copies, *totals = context.index.count_each(replace(result.search, deduplicated=False, stand_ins=()), queries)
+    return ChoiceCounts(
+        claims=_with_totals(claims, totals[: len(claims)]),
+        topics=_with_totals(topics, totals[len(claims) :]) if result.person_ids else None,
+        hides_copies=result.search.deduplicated and copies > 0,
+    )
+
+
 def build_filter_menus(
     context: AppContext,
     params: SearchParams,
     result: SearchResult,
-    claims: Sequence[FacetCount],
+    choices: ChoiceCounts,
     outlets: Sequence[FacetCount],
     *,
     has_mentions: bool,
 ) -> FilterMenus:
-    """claims: from `claim_counts`. outlets: from `count_outlets`; without any, those of the result are offered."""
-    counts: dict[str, Sequence[FacetCount]] = {"claim": claims, **facet_counts(context, result.counted.response)}
-    own_outlets, people = counts.pop("site", ()), counts.pop("celebrity", ())
+    """outlets: from `count_outlets`; without any, those of the result are offered."""
+    counts: dict[str, Sequence[FacetCount]] = {"claim": choices.claims}
+    counts |= facet_counts(context, result.counted.response)
+    if choices.topics is not None:
+        counts["happening"] = choices.topics
+    counts["site"] = outlets or counts.get("site", ())
+    for field in counts:
+        if not _knows_totals(field, params, result, choices):
+            counts[field] = [replace(value, stories=0) for value in counts[field]]
+    outlets, people = counts.pop("site"), counts.pop("celebrity", ())
     searched = [id for id in result.person_ids if id not in context.gazetteer.merged]
     subjects = [*searched, *result.interpretation.unlisted]
     return FilterMenus(
         chips=_list_chips(context, params),
         outlet_names=[context.site_name(site) for site in params.site if site],
-        outlets=outlets or own_outlets,
-        people=[person for person in people if person.value not in result.person_ids],
-        facets={field: (HEADINGS[field], values) for field, values in counts.items() if len(values) > 1},
+        outlets=outlets,
+        people=[person for person in people if person.value not in result.person_ids][:MAX_CHOICES],
+        facets={field: (HEADINGS[field], values[:MAX_CHOICES]) for field, values in counts.items() if len(values) > 1},
         without_mentions=params.url("/search", **params.only_about(subjects)) if has_mentions else "",
         words_have_time=find_period(result.parsed) is not None,
         words_have_outlet=_words_have_outlet(result),
@@ -81,6 +135,19 @@ def count_outlets(context: AppContext, params: SearchParams, result: SearchResul
     query = _without_outlets(without_preferences(result.counted.search.query))
     response = context.index.search(Search(query, limit=0, deduplicated=not params.copies, facets=("site",)))
     return facet_counts(context, response)["site"]
+
+
+def _with_totals(values: Sequence[FacetCount], totals: Sequence[int]) -> list[FacetCount]:
+    return [replace(value, stories=total) for value, total in zip(values, totals, strict=True) if total]
+
+
+def _knows_totals(field: str, params: SearchParams, result: SearchResult, choices: ChoiceCounts) -> bool:
+    """Return whether the counts of a field are the totals of the searches that its links open."""
+    if field == "celebrity":  # a duplicate names the same people, but a topic would become the added person's own
+        return not any(wanted_values(result.search.query, "happening"))
+    if any(getattr(params, field)):  # a further value is an alternative, so its link finds stories that weren't counted
+        return field == "site" and params.copies
+    return not choices.hides_copies
 
 
 def _words_have_outlet(result: SearchResult) -> bool:

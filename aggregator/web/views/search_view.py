@@ -7,14 +7,15 @@ from functools import partial
 from aggregator.digest.excerpt import MAX_SHARE
 from aggregator.index.prefetch import prefetching
 from aggregator.model import Role
-from aggregator.query.nodes import Or, conditions
+from aggregator.people.spelling.fold import key
+from aggregator.query.nodes import Or, Words, conditions
 from aggregator.search import SearchResult
 from aggregator.search.appearances import show_appearances
 from aggregator.search.top_events import reduce_to_period
 from aggregator.search.untagged import UntaggedHeadlines
 from aggregator.service.context import AppContext
 from aggregator.web.readers import ReaderState
-from aggregator.web.requests.parameters import PagedSearchParams, SearchParams, run_search, spell_out_year
+from aggregator.web.requests.parameters import FilterParams, PagedSearchParams, SearchParams, run_search, spell_out_year
 from aggregator.web.views import lookup, mutes
 from aggregator.web.views.cards import EventCard, story_cards
 from aggregator.web.views.followed import search_key
@@ -24,7 +25,7 @@ from aggregator.web.views.name_choices import NameChoice, list_query_choices
 from aggregator.web.views.outlets import OutletSearch, suggest_outlet_search
 from aggregator.web.views.saved_searches import build_watch_query, pin_fields, pin_filters
 from aggregator.web.views.schemas import PersonRef, StoryPage
-from aggregator.web.views.search_filters import FilterMenus, build_filter_menus, count_outlets
+from aggregator.web.views.search_filters import FilterMenus, build_filter_menus, count_choices, count_outlets
 from aggregator.web.views.serializers import serialize_results
 
 MAX_QUERY_PEOPLE = 5  # linked above the search results
@@ -56,6 +57,7 @@ class SearchedPeople:
     subject: the person, if it asks for one and has no other words. named: the ids and names of its groups and people.
     similar: people with a similar name, if nothing was found. choices: the people whom a refused word can mean.
     unlisted: the names that are not in the gazetteer.
+    doubtful: the people who were taken for a part of a name, although most matches don't have their tag.
     """
 
     subject: PersonRef | None
@@ -63,6 +65,7 @@ class SearchedPeople:
     similar: Sequence[tuple[str, str]]
     choices: Sequence[NameChoice]
     unlisted: Sequence[str]
+    doubtful: Mapping[str, str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +82,7 @@ class SearchView:
     """All that the page of a search shows.
 
     params: the search as it was run. untagged: each with the URL that shows those headlines.
-    export_sort: the order that gives an export the order of the page. phrase: see `Interpretation`.
+    export_sort: the order that gives an export the order of the page. report_url: empty if there is no report.
     """
 
     params: PagedSearchParams
@@ -91,7 +94,7 @@ class SearchView:
     untagged: Sequence[tuple[UntaggedHeadlines, str]]
     outlet_search: OutletSearch | None
     export_sort: str | None
-    phrase: str
+    report_url: str
 
     @property
     def notes(self) -> list[str]:
@@ -110,22 +113,23 @@ def load_search(context: AppContext, params: PagedSearchParams, reader: ReaderSt
     result, roles = show_appearances(replace(result, notes=(*year_notes, *result.notes)), MAX_SHARE)
     page = serialize_results(result, meaning=context.describe_query(result), with_opening=False)
 
-    read_claims = partial(lookup.claim_counts, context, result.counted)
+    read_counts = partial(count_choices, context, result.counted)
     read_outlets = partial(count_outlets, context, params, result)
     read_cards = partial(_build_cards, context, params, result, page, roles)
-    with prefetching(context.index, read_claims, read_outlets, read_cards):
-        claims, outlets, cards = read_claims(), read_outlets(), read_cards()
+    with prefetching(context.index, read_counts, read_outlets, read_cards):
+        counts, outlets, cards = read_counts(), read_outlets(), read_cards()
+    people, saved = _find_people(context, params, result, page), _save_search(context, typed, params, result)
     return SearchView(
         params=params,
         page=page,
         cards=_arrange_cards(context, params, result, page, cards, reader),
-        people=_find_people(context, params, result, page),
-        filters=build_filter_menus(context, params, result, claims, outlets, has_mentions="mention" in roles.values()),
-        saved=_save_search(context, typed, params, result),
+        people=people,
+        filters=build_filter_menus(context, params, result, counts, outlets, has_mentions="mention" in roles.values()),
+        saved=saved,
         untagged=[(each, lookup.link_untagged(context, params, result, each)) for each in result.untagged],
         outlet_search=None if params.after else suggest_outlet_search(context, params, result),
         export_sort="top" if result.interpretation.looks_back else params.sort,
-        phrase=result.interpretation.phrase,
+        report_url=_link_report(saved.feed_params, result, people.subject),
     )
 
 
@@ -175,25 +179,61 @@ def _find_people(
     single_names = [name for name in page.people if len(name.people) == 1 or not match_groups(context, [name.text])]
     people = [person for name in single_names for person in name.people][:MAX_QUERY_PEOPLE]
     similar = () if groups or people or page.total else context.similar_people(params.q, MAX_QUERY_PEOPLE)
+    doubtful = _find_doubtful(context, result)
+    certain = [person for person in people if person.id not in doubtful]
     return SearchedPeople(
-        subject=None if groups else _find_subject(context, params, result),
-        named=[*((group.id, group.name) for group in groups), *lookup.disambiguate_names(context, people)],
+        subject=None if groups or doubtful else _find_subject(context, params, result),
+        named=[*((group.id, group.name) for group in groups), *lookup.disambiguate_names(context, certain)],
         similar=lookup.disambiguate_names(context, similar),
         choices=list_query_choices(context, params) if page.notes else (),  # a refused word always has a note
         unlisted=result.interpretation.unlisted[:MAX_QUERY_PEOPLE],
+        doubtful=doubtful,
     )
+
+
+def _find_doubtful(context: AppContext, result: SearchResult) -> dict[str, str]:
+    """Return the names of the `SearchedPeople.doubtful` by id. A surname also finds whoever else has it."""
+    response = result.counted.response
+    if not response.total or _has_alternatives(result):
+        return {}
+    tagged = {id: count for facet in response.facets if facet.field == "celebrity" for id, count in facet.counts}
+    doubtful = {}
+    for chip in result.interpretation.names:
+        if not chip.is_used or chip.meant or len(chip.people) != 1:
+            continue
+        ((id, name),) = chip.people
+        own_stories = sum(tagged.get(tag, 0) for tag in context.gazetteer.ids(id))
+        if id in result.person_ids and key(chip.text) != key(name) and 2 * own_stories <= response.total:
+            doubtful[id] = name
+    return doubtful
+
+
+def _has_alternatives(result: SearchResult) -> bool:
+    return any(isinstance(part, Or) for part in conditions(result.parsed))
 
 
 def _find_subject(context: AppContext, params: PagedSearchParams, result: SearchResult) -> PersonRef | None:
     """Return the person whom all matches must name, if the search asks for nobody else and has no other words."""
     meaning, gazetteer = result.interpretation, context.gazetteer
     has_other_words = bool(params.q.strip()) and not meaning.subjects
-    has_alternatives = any(isinstance(part, Or) for part in conditions(result.parsed))
     ids = {gazetteer.merged.get(id, id) for id in (*meaning.subjects, *result.person_ids)}
-    if has_other_words or has_alternatives or meaning.unlisted or len(ids) != 1:
+    if has_other_words or _has_alternatives(result) or meaning.unlisted or len(ids) != 1:
         return None
     (id,) = ids
     return PersonRef(id, context.person_name(id)) if id in gazetteer.entries else None
+
+
+def _link_report(params: SearchParams, result: SearchResult, subject: PersonRef | None) -> str:
+    """Return the URL of the report on the person or the phrase of a search, with its days and its other filters."""
+    days = FilterParams(since=params.since, until=params.until)
+    if subject:
+        is_only_name = not params.q.strip() or isinstance(result.parsed, Words)
+        condition = params.model_copy(update={"q": "" if is_only_name else params.q, "celebrity": ()})
+        return days.url("/report", celebrity=subject.id, q=condition.query)
+    phrase = result.interpretation.phrase
+    if phrase and result.counted.response.total:
+        return days.url("/report", q=params.model_copy(update={"q": f'"{phrase}"'}).query)
+    return ""
 
 
 def _save_search(

@@ -53,13 +53,13 @@ def submit(client, form, **fields):
 @pytest.mark.parametrize("words", ["q=Ada+Quillby", "celebrity=ada-quillby", "q=boat&about=ada-quillby&sort=oldest"])
 def test_a_chosen_outlet_leaves_the_others_on_offer(client, words):
     outlets = list_menu(get_page(client, f"/search?{words}&site=quay"), "Outlets")
-    assert sorted(outlets) == ["All outlets", "port 1", "quay 1"]
-    assert list_headlines(get_page(client, outlets["port 1"])) == ["Ada Quillby buys a boat at the port"]
+    assert sorted(outlets) == ["All outlets", "port", "quay"]
+    assert list_headlines(get_page(client, outlets["port"])) == ["Ada Quillby buys a boat at the port"]
 
 
 def test_an_outlet_without_matches_offers_those_that_have_some(client):
-    page = get_page(client, "/search?celebrity=ada-quillby&site=pier&since=1+week+ago")
-    assert list(list_menu(page, "Outlets")) == ["All outlets", "quay 1"]
+    page = get_page(client, "/search?celebrity=ada-quillby&site=pier&since=past+week")
+    assert list(list_menu(page, "Outlets")) == ["All outlets", "quay"]
 
 
 def test_counting_the_other_outlets_takes_one_search(client):
@@ -74,7 +74,7 @@ def test_counting_the_other_outlets_takes_one_search(client):
     ("query", "labels"),
     [
         ("", []),
-        ("since=1+week+ago&site=quay&site=port", ["Past week", "quay, port"]),
+        ("since=past+week&site=quay&site=port", ["Past week", "quay, port"]),
         ("since=2026-11-01&until=2026-11-19", ["1 November 2026 to 19 November 2026"]),
         ("since=&until=2026-11-19&site=", ["Until 19 November 2026"]),
         ("since=2026-01-01&until=2026-12-31", ["2026"]),
@@ -97,20 +97,20 @@ def test_dates_keep_the_words_and_the_outlet(client):
 
 
 def test_new_words_keep_the_filters(client):
-    (form,) = get_page(client, "/search?q=Ada+Quillby&site=quay&since=1+week+ago").cssselect("form[role=search]")
+    (form,) = get_page(client, "/search?q=Ada+Quillby&site=quay&since=past+week").cssselect("form[role=search]")
     page = submit(client, form, q="Milo Quillby")
     assert list_set_menus(page) == ["Past week", "quay"]
     assert list_headlines(page) == ["Milo Quillby buys a boat at the quay"]
 
 
 @pytest.mark.parametrize("search", ["celebrity=ada-quillby", "q=Ada+Quillby&about=ada-quillby"])
-def test_new_words_replace_the_person_who_was_searched_for(client, search):
+def test_new_words_keep_the_person_of_a_filter(client, search):
     (form,) = get_page(client, f"/search?{search}&site=quay").cssselect("form[role=search]")
-    assert list_headlines(submit(client, form, q="Milo Quillby")) == ["Milo Quillby buys a boat at the quay"]
+    assert list_headlines(submit(client, form, q="boat")) == ["Ada Quillby buys a boat at the quay"]
 
 
 @pytest.mark.parametrize(
-    "search", ["q=Ada+Quillby+site:port&site=quay", "q=Ada+Quillby+before:2026-11-10&since=1+week+ago"]
+    "search", ["q=Ada+Quillby+site:port&site=quay", "q=Ada+Quillby+before:2026-11-10&since=past+week"]
 )
 def test_a_filter_that_competes_with_the_words_can_be_dropped(client, search):
     (link,) = get_page(client, f"/search?{search}").xpath("//a[starts-with(., 'Use only')]/@href")

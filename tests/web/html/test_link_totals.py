@@ -1,0 +1,102 @@
+"""A number beside a link to a search is the total of that search, on both indexes."""
+
+import re
+from contextlib import closing
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from aggregator.config import Config
+from aggregator.demo import PEOPLE
+from aggregator.index import open_index
+from aggregator.people import load
+from aggregator.service.context import AppContext
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.happenings import tag_and_label
+from tests.support.newsroom import ODALYS
+from tests.support.stories import make_story, unique_body
+from tests.support.web import add_stories, get_page, get_text, list_menu, make_app, make_app_from_context, make_client
+from tests.web.examples import CLOCK, extract_stories
+
+PATHS = (
+    "/search",
+    "/search?copies=true&site=glimmer",
+    "/search?q=Odessa+Quill",
+    "/search?q=Odessa+Quill&site=glimmer",
+    "/search?q=-site:reprinter+-Odessa",
+    "/search?q=Rocco+Santabria",
+    "/search?happening=split",
+    "/search?celebrity=rocco-santabria&since=past+week",
+    "/celebrities/odessa-quill",
+    "/celebrities/odessa-quill?since=this+month",
+    "/report?celebrity=odessa-quill",
+)
+
+
+def reprint(story):
+    """Return the story as another outlet prints it an hour later, under its own byline."""
+    url, at = f"https://reprinter.example/{story.id}", story.time + timedelta(hours=1)
+    times = {"published": at, "first_seen": at, "fetched": at}
+    return replace(
+        story, id=f"r{story.id}", url=url, canonical_url=url, site="reprinter", authors=("Ada Lind",), **times
+    )
+
+
+@pytest.fixture(scope="module")
+def config():
+    return Config.load().model_copy(update={"people_file": PEOPLE, "web_rate": 100_000.0})
+
+
+@pytest.fixture(scope="module")
+def stories(config):
+    """The demo's stories. An outlet with a story of its own reprints one of them."""
+    stories = list({story.id: story for story in extract_stories(config)}.values())
+    first, second, *_ = (story for story in stories if "odessa-quill" in story.subject_ids)
+    return [*(story for story in stories if story is not first), reprint(first), reprint(second)]
+
+
+@pytest.fixture(scope="module", params=BACKENDS)
+def client(request, tmp_path_factory, config, stories):
+    with temporary_index(request, tmp_path_factory.mktemp("demo")) as address, closing(open_index(address)) as index:
+        index.put(stories)
+        index.refresh()
+        yield make_client(make_app_from_context(AppContext(config, index, load(PEOPLE), lambda: CLOCK)))
+
+
+def read_total(client, url):
+    (count,) = get_page(client, url).cssselect(".bar > .count")
+    return int(get_text(count).split()[0])
+
+
+def list_promises(page):
+    """Yield the URL and the number of each link to a search that has one."""
+    for link in page.cssselect("main a[href^='/search']"):
+        holder = next(iter(link.cssselect(".count")), link)
+        is_number = holder.get("class") == "count" or re.search(r"\d+ (stor|headline)", get_text(link))
+        if is_number and (number := re.search(r"\d+", get_text(holder))):
+            yield link.get("href"), int(number[0])
+
+
+def test_each_number_is_the_total_of_the_search_that_it_opens(client):
+    promises = {promise for path in PATHS for promise in list_promises(get_page(client, path))}
+    assert {field for url, _ in promises for field in re.findall(r"[?&](\w+)=", url)} >= {"site", "happening", "author"}
+    assert {(url, read_total(client, url)) for url, _ in promises} == promises
+
+
+def test_the_list_of_outlets_promises_no_total(client):
+    assert "Stories" not in get_page(client, "/sites").xpath("//th/text()")
+
+
+def test_beside_a_person_only_their_own_topics_are_offered(index):
+    titles = (
+        "Odalys Merrowick's former driver arrested and faces charges of fraud",
+        "Odalys Merrowick is pregnant with her first child",
+        "Odalys Merrowick files for divorce",
+    )
+    stories = (make_story(f"s{n}", title, unique_body(f"w{n}x"), people=(ODALYS,)) for n, title in enumerate(titles))
+    add_stories(index, [*map(tag_and_label, stories)])
+    client = make_client(make_app(index))
+    assert len(list_menu(get_page(client, "/search"), "Topics")) == 3
+    own_topics = list_menu(get_page(client, f"/search?celebrity={ODALYS.id}"), "Topics")
+    assert [read_total(client, url) for url in own_topics.values()] == [1, 1]
