@@ -14,7 +14,7 @@ class TextChange:
     """An earlier text of a story, and how the next one differs from it.
 
     number: the revision number of the earlier text, starting at 1.
-    title, excerpt: word-by-word differences.
+    title, excerpt: word-by-word differences. `excerpt` has the changed passages, up to the length of an excerpt.
     kind, share, is_minor: describe the edit of the full text; kind is null if that was not recorded.
     body: the earlier text; null unless WEB_FULL_TEXT is set.
     """
@@ -40,7 +40,7 @@ def text_changes(story: Story, *, with_texts: bool) -> tuple[TextChange, ...]:
             number=earlier.number,
             fetched=earlier.fetched,
             title=diff(sanitize(earlier.title), sanitize(later.title), max_island_words=0),
-            excerpt=diff_excerpts(earlier.body, later.body),
+            excerpt=diff_excerpts(earlier.body, later.body, len(story.revisions)),
             kind=edit.kind if edit else None,
             share=edit.share if edit else 0.0,
             is_minor=edit.is_minor if edit else False,

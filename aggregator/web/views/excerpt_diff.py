@@ -1,102 +1,111 @@
-"""Shows how the opening of a story has changed.
+"""Shows the passages in which two texts of a story differ, in no more room than an excerpt takes."""
 
-The excerpts of two versions may end at different words, even if the opening is the same. So the texts are compared,
-and the result is then cut to the words that are in either excerpt.
-"""
-
-from collections.abc import Iterable, Iterator
-from difflib import SequenceMatcher
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
-from aggregator.digest.excerpt import excerpt
+from aggregator.digest.excerpt import MAX_CHARS, MAX_SHARE
 from aggregator.revisions.worddiff import DiffSegment, diff
 from aggregator.text.printable import sanitize
 
-MAX_COMPARED_CHARS = 8000  # of each version
+MAX_COMPARED_CHARS = 8000  # of each version, from the first difference on
 MIN_MOVED_WORDS = 5  # fewer words may be somewhere in the other version by chance
+CONTEXT_WORDS = 5  # on each side of a change
+MIN_CUT_CHARS = 80  # a long change is cut to leave room for the others, but not to less than this
 ELLIPSIS = DiffSegment("same", "…")
 
 
-class _Version:
-    """One text of a story, which is read word by word. Positions in it don't count white space."""
+def diff_excerpts(earlier_body: str, later_body: str, edit_count: int = 1) -> tuple[DiffSegment, ...]:
+    """Return what the outlet has deleted or added, with a few words around it, on one line.
 
-    def __init__(self, body: str) -> None:
-        self.text = "\n\n".join(map(sanitize, body[:MAX_COMPARED_CHARS].split("\n\n")))
-        self._letters = _without_spaces(self.text)
-        self._position = 0
-        opening = _without_spaces(sanitize(excerpt(body)))
-        self._is_cut = opening.endswith(ELLIPSIS.text)
-        self._start, self._end = _locate(opening.removesuffix(ELLIPSIS.text), self._letters)
-
-    def read(self, word: str) -> str:
-        """Move past the next word, and return as much of it as is in the excerpt."""
-        start = max(0, self._start - self._position)
-        end = max(0, self._end - self._position)
-        self._position += len(word)
-        return word[start:end]
-
-    @property
-    def is_in_cut_sentence(self) -> bool:
-        """Whether the next word belongs to an excerpt that ends in the middle of a sentence."""
-        return self._is_cut and self._start <= self._position < self._end
-
-    def has_passage(self, text: str) -> bool:
-        """Whether this version has these words in a row, and they are too many for a coincidence."""
-        return len(text.split()) >= MIN_MOVED_WORDS and _without_spaces(text) in self._letters
+    edit_count: how many edits the story has. Their passages together never have more than MAX_SHARE of its length.
+    """
+    earlier, later = _sanitize_paragraphs(earlier_body), _sanitize_paragraphs(later_body)
+    segments = _compare(earlier, later)
+    change_count = sum(segment.op != "same" for segment in segments)
+    if not change_count:
+        return ()
+    max_chars = min(MAX_CHARS, int(MAX_SHARE * max(len(earlier), len(later)) / edit_count))
+    max_change_chars = max(max_chars // change_count, min(MIN_CUT_CHARS, max_chars // 2))
+    context = CONTEXT_WORDS if max_chars >= MAX_CHARS // 2 else 1  # little room is better spent on the changes
+    passages = _select_passages(segments, max_change_chars, context)
+    return tuple(_join(_limit(passages, max_chars)))
 
 
-def diff_excerpts(earlier_body: str, later_body: str) -> tuple[DiffSegment, ...]:
-    """Return the words of both excerpts on one line. Only those that the outlet has deleted or added are marked."""
-    earlier, later = _Version(earlier_body), _Version(later_body)
-    segments = []
-    for segment in _join(_select_words(earlier, later)):
-        has_moved_here = segment.op == "new" and earlier.has_passage(segment.text)
-        has_moved_away = segment.op == "gone" and later.has_passage(segment.text)
-        if has_moved_here:
-            segments.append(DiffSegment("same", segment.text))
-        elif not has_moved_away:
-            segments.append(segment)
-    return tuple(_join(segments))
+def _sanitize_paragraphs(body: str) -> str:
+    return "\n\n".join(map(sanitize, body.split("\n\n")))
 
 
-def _select_words(earlier: _Version, later: _Version) -> Iterator[DiffSegment]:
-    """Yield each word that is in an excerpt, and an ellipsis where words are left out."""
-    versions_by_op = {"gone": [earlier], "new": [later], "same": [earlier, later]}
-    has_begun = has_gap = is_cut = False
-    for segment in diff(earlier.text, later.text, max_island_words=0):
-        versions = versions_by_op[segment.op]
-        for word in segment.text.split():
-            is_in_cut_sentence = any(version.is_in_cut_sentence for version in versions)
-            visible = max((version.read(word) for version in versions), key=len)
-            if not visible:
-                has_gap = has_begun
-                continue
-            if has_gap:
-                yield ELLIPSIS
-            yield DiffSegment(segment.op, visible)
-            has_begun, has_gap, is_cut = True, False, is_in_cut_sentence
-    if is_cut:
-        yield ELLIPSIS
+def _compare(earlier: str, later: str) -> list[DiffSegment]:
+    """Return the segments of two texts. A passage that has only moved is no change."""
+    pairs = enumerate(zip(earlier, later, strict=False))
+    first_difference = next((place for place, (old, new) in pairs if old != new), min(len(earlier), len(later)))
+    start = earlier.rfind(" ", 0, max(0, first_difference - MAX_CHARS)) + 1
+    end = first_difference + MAX_COMPARED_CHARS
+    segments = list(diff(earlier[start:end], later[start:end], max_island_words=0))
+    if max(len(earlier), len(later)) > end:
+        segments = _without_last_change(segments)
+    other_texts = {"gone": " ".join(later.split()), "new": " ".join(earlier.split())}
+    unmoved = []
+    for segment in segments:
+        words = segment.text.split()
+        text = " ".join(words)
+        has_moved = len(words) >= MIN_MOVED_WORDS and text in other_texts.get(segment.op, "")
+        if has_moved and segment.op == "gone":
+            continue
+        if text:
+            unmoved.append(DiffSegment("same" if has_moved else segment.op, text))
+    return list(_join(unmoved))
+
+
+def _without_last_change(segments: list[DiffSegment]) -> list[DiffSegment]:
+    """Two texts that were cut differ at their ends, although the outlet may have changed nothing there."""
+    unchanged = [position for position, segment in enumerate(segments) if segment.op == "same"]
+    if not unchanged or unchanged[-1] == 0:
+        return segments
+    return segments[: unchanged[-1] + 1]
+
+
+def _select_passages(segments: Sequence[DiffSegment], max_change_chars: int, context: int) -> Iterator[DiffSegment]:
+    """Yield the changes with so many words of context, and an ellipsis where words are left out."""
+    for position, segment in enumerate(segments):
+        if segment.op != "same":
+            yield from _cut(segment, max_change_chars)
+            continue
+        words = segment.text.split()
+        after_count = context if position > 0 else 0
+        before_count = context if position < len(segments) - 1 else 0
+        if len(words) > after_count + before_count:
+            words = [*words[:after_count], ELLIPSIS.text, *words[len(words) - before_count :]]
+        text = " ".join(words)
+        is_too_long = len(text) > MAX_CHARS // 2  # in a script without spaces, a word is a whole paragraph
+        yield ELLIPSIS if is_too_long else DiffSegment("same", text)
+
+
+def _limit(segments: Iterable[DiffSegment], max_chars: int) -> Iterator[DiffSegment]:
+    """Yield the first segments, with so many characters in all."""
+    for segment in segments:
+        yield from _cut(segment, max_chars)
+        max_chars -= len(segment.text.strip())
+        if max_chars < 0:
+            return
+
+
+def _cut(segment: DiffSegment, max_chars: int) -> Iterator[DiffSegment]:
+    """Yield a segment, or its beginning and an ellipsis. It is cut between words if it has spaces."""
+    text = segment.text.strip()
+    if len(text) <= max_chars:
+        yield segment
+        return
+    beginning = text[: max_chars + 1].rpartition(" ")[0]
+    if not beginning and max_chars >= MIN_CUT_CHARS:  # some scripts have no spaces
+        beginning = text[:max_chars]
+    if beginning:
+        yield DiffSegment(segment.op, beginning)
+    yield ELLIPSIS
 
 
 def _join(segments: Iterable[DiffSegment]) -> Iterator[DiffSegment]:
     """Join neighbours of the same kind. Each result but the first begins with a space."""
     for position, (op, group) in enumerate(groupby(segments, lambda segment: segment.op)):
-        text = " ".join(segment.text.strip() for segment in group)
+        text = " ".join(segment.text.strip() for segment in group).replace("… …", "…")
         yield DiffSegment(op, f" {text}" if position else text)
-
-
-def _locate(opening: str, text: str) -> tuple[int, int]:
-    """Return where an excerpt starts and ends in its text, which may have a dateline between its sentences."""
-    start = text.find(opening)
-    if start >= 0:
-        return start, start + len(opening)
-    blocks = SequenceMatcher(None, text, opening, autojunk=False).get_matching_blocks()[:-1]
-    if not blocks:
-        return 0, 0
-    start, end = blocks[0].a, blocks[-1].a + blocks[-1].size
-    return start, min(end, start + 2 * len(opening))  # a chance match must not show the whole story
-
-
-def _without_spaces(text: str) -> str:
-    return "".join(text.split())

@@ -45,7 +45,7 @@ def test_a_story_that_never_changed_has_no_changes() -> None:
     assert text_changes(make_full_story(), with_texts=True) == ()
 
 
-def test_a_longer_excerpt_of_the_same_opening_has_no_marks() -> None:
+def test_an_added_paragraph_is_shown_and_the_opening_has_no_marks() -> None:
     story = make_revised_story("A b c d e f", "A b c d e f")
     (change,) = text_changes(replace(story, body=f"{story.body}\n\nMore{' words' * 10}."), with_texts=False)
-    assert [piece.op for piece in change.excerpt] == ["same"]
+    assert [piece.text.split()[0] for piece in change.excerpt if piece.op != "same"] == ["More"]

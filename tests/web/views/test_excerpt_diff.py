@@ -2,13 +2,14 @@ from random import Random
 
 import pytest
 
-from aggregator.digest.excerpt import excerpt
+from aggregator.digest.excerpt import MAX_CHARS
 from aggregator.web.views.excerpt_diff import diff_excerpts
 
 BOAT = "Zora Quill has bought a red and white boat."
 DOGS = "She will live on it with her two dogs."
 PRICE = "Nobody would say what the old owner was paid."
 REST = "The harbour master was pleased, as were all of his many friends and neighbours in town."
+LONG = [f"Boat number {number} lies at the quay." for number in range(400)]
 
 
 def render(earlier: list[str], later: list[str]) -> str:
@@ -20,30 +21,38 @@ def render(earlier: list[str], later: list[str]) -> str:
 @pytest.mark.parametrize(
     ("earlier", "later", "expected"),
     [
-        ([BOAT], [BOAT, DOGS, PRICE], BOAT),
-        ([BOAT, DOGS, PRICE], [BOAT], BOAT),
-        ([BOAT], [BOAT], "Zora Quill has bought …"),
-        ([BOAT, DOGS, PRICE, REST], [DOGS, PRICE, REST, REST], f"[-{BOAT}] {DOGS} {PRICE}"),
-        ([DOGS, PRICE, REST, REST], [BOAT, DOGS, PRICE, REST], f"[+{BOAT}] {DOGS} {PRICE}"),
-        ([BOAT, DOGS, PRICE, REST], [PRICE, BOAT, DOGS, REST], f"{PRICE} {BOAT} {DOGS}"),
-        (
-            [BOAT, REST],
-            [BOAT.replace("red and white", "blue and gold"), REST],
-            "Zora Quill has bought a [-red] [+blue] and [-white] [+gold] boat.",
-        ),
-        ([], [BOAT, REST], f"[+{BOAT}]"),
+        (LONG, LONG, ""),
         ([], [], ""),
+        ([BOAT, DOGS, PRICE, REST], [PRICE, BOAT, DOGS, REST], ""),
+        (
+            [*LONG, BOAT],
+            [*LONG, BOAT.replace("red", "blue")],
+            "… Zora Quill has bought a [-red] [+blue] and white boat.",
+        ),
+        ([*LONG, BOAT], [*LONG, BOAT, DOGS], f"… a red and white boat. [+{DOGS}]"),
+        ([DOGS, BOAT, *LONG], [BOAT, *LONG], f"[-{DOGS}] Zora Quill has bought a …"),
     ],
+    ids=["same", "empty", "moved", "word", "added", "deleted"],
 )
-def test_only_what_the_outlet_changed_is_marked(earlier: list[str], later: list[str], expected: str) -> None:
+def test_the_changed_passages_are_shown_wherever_they_are(earlier: list[str], later: list[str], expected: str) -> None:
     assert render(earlier, later) == expected
 
 
-def test_the_words_of_both_excerpts_are_shown_and_none_that_stayed_is_marked(rng: Random) -> None:
+def test_the_end_of_the_compared_part_is_no_change() -> None:
+    assert render([" ".join([BOAT, *LONG])], [" ".join([BOAT.replace("red", "dark red"), *LONG])]).count("[") == 1
+
+
+def test_a_text_that_was_replaced_shows_some_of_both() -> None:
+    assert [segment.op for segment in diff_excerpts("one " * 500, "two " * 500)] == ["gone", "same", "new", "same"]
+
+
+def test_the_passages_are_bounded_and_nothing_that_stayed_is_marked(rng: Random) -> None:
     for _ in range(100):
         sentences = [" ".join(f"w{row}x{n}" for n in range(rng.randint(6, 30))).capitalize() + "." for row in range(5)]
         bodies = [rng.choice([" ", "\n\n"]).join(text for text in sentences if rng.random() < 0.7) for _ in range(2)]
-        words = {word: segment.op for segment in diff_excerpts(*bodies) for word in segment.text.split()}
+        edit_count = rng.randint(1, 3)
+        segments = diff_excerpts(bodies[0], bodies[1], edit_count)
+        words = {word: segment.op for segment in segments for word in segment.text.split() if word != "…"}
         in_both = set(bodies[0].split()) & set(bodies[1].split())
         assert all(words.get(word, "same") == "same" for word in in_both)
-        assert words.keys() - {"…"} == set(" ".join(map(excerpt, bodies)).split()) - {"…"}
+        assert len("".join(words)) <= min(MAX_CHARS, max(map(len, bodies)) / 2 / edit_count)
