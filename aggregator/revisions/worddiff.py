@@ -62,7 +62,7 @@ def measure_change(before: tuple[str, str], after: tuple[str, str]) -> tuple[flo
     changes_title = set(_split_words(old_title)) != set(_split_words(new_title))
     changes_name_or_number = any(not word.islower() for word in changed_words)
     is_small = share <= MINOR_SHARE and not changes_name_or_number
-    is_minor = not changes_title and (is_small or not changes_prose(old_body, new_body))
+    is_minor = not changes_title and (is_small or not changes_prose(old_body, new_body, new_title))
     return round(share, 4), is_minor
 
 

@@ -53,6 +53,16 @@ def test_changed_surroundings_give_a_revision_but_no_mark(before: tuple[str, ...
     assert not [*story_marks(story)]
 
 
+def test_a_new_last_paragraph_that_names_somebody_from_the_headline_is_marked() -> None:
+    accusation = "Vale secretly pockets money from a producer, which councillors describe as bribery."
+    assert [*story_marks(fetch_twice((*STORY, TEASER), (*STORY, accusation)))] == ["silent"]
+
+
+def test_a_word_with_a_capital_only_in_the_headline_is_no_name() -> None:
+    before, after = ("\n\n".join((*STORY, last)) for last in (TEASER, "The baker opens a hotel for retired horses."))
+    assert not changes_prose(before, after, "Vale Buys The Ferry")
+
+
 def test_retagging_removes_a_stored_false_mark() -> None:
     story = fetch_twice(STORY, (*STORY, "Presented by Quay"))
     stored = replace(story, edits=(replace(story.edits[0], is_minor=False),))
