@@ -141,7 +141,13 @@ def test_muting_a_group_keeps_what_a_followed_member_does_with_the_others(index:
         assert list_headlines(get_page(client, path)) == [both.title]
     client.post("/reader", data={"mutes": f"+{MARA.id}"})
     for path in ("/", "/search?q=today"):
-        assert list_headlines(get_page(client, path)) == []
+        assert list_headlines(get_page(client, path)) == [both.title]
+
+
+def test_a_muted_member_of_a_followed_group_stays_muted(index: Index) -> None:
+    both = make_report("duet", "Pip Quill sings a duet with Mara Quill", "quay", people=(PIP, MARA))
+    client = make_reader(index, [both], mutes=MARA.id, follows="quill-family")
+    assert list_headlines(get_page(client, "/")) == []
 
 
 @pytest.mark.parametrize("path", ["/", "/?since=monday"])
