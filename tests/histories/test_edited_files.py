@@ -13,6 +13,7 @@ from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
+from aggregator.store.change_log import load_changes
 from tests.support.newsroom import NOON
 from tests.support.overnight import make_report
 from tests.support.watches import Subscriber, make_digest_service, store_as_event
@@ -66,6 +67,7 @@ def test_an_edited_file_is_kept_and_named(service, caplog, form):
     assert copy.read_bytes() == edited
     assert copy.stat().st_mode & 0o777 == 0o640
     assert copy.name in caplog.text
+    assert copy.name in load_changes(service.index)[0].text
     assert FERRY.title not in path.read_text(encoding="utf-8")
 
 

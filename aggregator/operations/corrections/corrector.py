@@ -117,8 +117,8 @@ class Corrector:
         thread = thread_corrections.move_event(self.index, event, thread)
         text = "Moved an event into a thread" if thread else "Took an event out of its thread"
         details = {"story": shown_story, "threads": [thread_before, thread], "events": [event], "unpinned": unpinned}
-        change_log.log_change(self.index, self.now, self.by, "event", text, details=details)
-        self._publish(event_wide.follow_move(self.index, details))
+        change = change_log.log_change(self.index, self.now, self.by, "event", text, details=details)
+        self._note_copies(change, self._publish(event_wide.follow_move(self.index, details)))
         return thread
 
     def log_journal_entry(self, entry: JournalEntry, text: str) -> LoggedChange:
@@ -148,8 +148,7 @@ class Corrector:
         if "journal" in details:
             self._undo_journal_entry(details["journal"])
         undone = change_log.save_change(self.index, replace(change, undone=self.now, undone_by=self.by))
-        self._publish([*details.get("stories", ()), *story_ids])
-        return undone
+        return self._note_copies(undone, self._publish([*details.get("stories", ()), *story_ids]))
 
     def _story(self, story_id: str) -> Story:
         (story,) = self.index.get([story_id])
@@ -193,8 +192,7 @@ class Corrector:
             for each in stories:
                 add_correction(self.index, each.id, with_printed_name(removal, each))
             add_event_correction(self.index, replace(plan, correction=removal))
-        self._publish(ids)
-        return change
+        return self._note_copies(change, self._publish(ids))
 
     def _correct_story(self, story: Story, correction: Correction, text: str) -> LoggedChange:
         """Correct a story and its copies, which have the same text and so the same mistake."""
@@ -206,8 +204,7 @@ class Corrector:
             correction = replace(correction, id=change.id)
             for each in stories:
                 add_correction(self.index, each.id, with_printed_name(correction, each))
-        self._publish(ids)
-        return change
+        return self._note_copies(change, self._publish(ids))
 
     def _release_reprints(self, correction_id: str) -> list[str]:
         """Take a correction from the reprints that got it later, and return their ids. See `dedupe/reprints.py`."""
@@ -232,9 +229,10 @@ class Corrector:
                 undone = self.undo(correction_id)
         if undone:
             return undone
-        self._publish([story.id])
+        copies = self._publish([story.id])
         text = "Showed a story again"
-        return change_log.log_change(self.index, self.now, self.by, "story", text, details={"story": story.id})
+        change = change_log.log_change(self.index, self.now, self.by, "story", text, details={"story": story.id})
+        return self._note_copies(change, copies)
 
     def _leave_event(self, story: Story) -> LoggedChange:
         """Make a story an event of its own. For a duplicate, that is done with its original."""
@@ -267,8 +265,7 @@ class Corrector:
         details = {"story": events[0], "threads": [thread, into], "events": events, "unpinned": unpinned}
         with self._logged("event", "Merged a thread into another", details) as change:
             thread_corrections.merge_threads(self.index, thread, into)
-        self._publish(event_wide.follow_move(self.index, details))
-        return change
+        return self._note_copies(change, self._publish(event_wide.follow_move(self.index, details)))
 
     def _event_id(self, event_or_story: str) -> str:
         """Return the id of the event that has this id, or that has the story with this id."""
@@ -301,8 +298,7 @@ class Corrector:
         details = {"story": shown_story, "moves": logged_moves}
         with self._logged("event", text, details) as change:
             place_stories(self.index, {story.id: event for story, event in moves}, self.by)
-        self._publish(event_wide.follow_move(self.index, details))
-        return change
+        return self._note_copies(change, self._publish(event_wide.follow_move(self.index, details)))
 
     def _undo_journal_entry(self, number: int) -> None:
         journal = Journal(self.config.people_file)
@@ -323,12 +319,18 @@ class Corrector:
                 change_log.save_change(self.index, replace(change, text=f"{text} (interrupted; undo and repeat it)"))
             raise
 
-    def _publish(self, story_ids: Sequence[str] = ()) -> None:
-        """Make the correction searchable, and have every web server drop its cache."""
+    def _publish(self, story_ids: Sequence[str] = ()) -> list[str]:
+        """Make the correction searchable, and have every web server drop its cache. See `render_digests_again`."""
         self.index.refresh()
         change_log.announce_correction(self.index)
-        if story_ids:
-            render_digests_again(self.config, self.index, self.now, story_ids)
+        return render_digests_again(self.config, self.index, self.now, story_ids)
+
+    def _note_copies(self, change: LoggedChange, copies: Sequence[str]) -> LoggedChange:
+        """Add the names of the edited digest files that were set aside to the entry that the editor sees."""
+        if not copies:
+            return change
+        text = f"{change.text}. Edited digest files were rewritten, and the edits are kept in {', '.join(copies)}"
+        return change_log.save_change(self.index, replace(change, text=text[: change_log.MAX_TEXT_CHARS]))
 
 
 def can_be_undone(change: LoggedChange) -> bool:

@@ -22,13 +22,14 @@ from aggregator.watch.store import list_watches
 log = logging.getLogger(__name__)
 
 
-def render_digests_again(config: Config, index: Index, now: datetime, story_ids: Collection[str]) -> None:
+def render_digests_again(config: Config, index: Index, now: datetime, story_ids: Collection[str]) -> list[str]:
     """Rewrite the files whose digests have one of these stories. A file that fails is logged and skipped.
 
-    An edited file is first kept under another name, which is logged as a warning.
+    An edited file is first kept under another name, which is logged as a warning. Return the names of those copies.
     """
     if not story_ids:
-        return
+        return []
+    copies: list[str] = []
     hidden_urls = {normalise_url(story.url) for story in index.get([*story_ids]) if story and story.is_hidden}
     folder = open_digest_folder(config, index)
     for path in folder.files:
@@ -42,11 +43,12 @@ def render_digests_again(config: Config, index: Index, now: datetime, story_ids:
             if traced and traced.source.is_edited_copy:
                 continue
             if traced and (shows_hidden or traced.record in records):
-                _render_again(config, index, now, traced, text, shows_hidden)
+                copies += _render_again(config, index, now, traced, text, shows_hidden)
             elif shows_hidden:
                 log.warning("%s has a hidden story, but its digest is not known; remove the story yourself", path)
         except (AggregatorError, OSError, TypeError, ValueError) as error:
             log.warning("could not correct the digest %s: %s", path, error)
+    return copies
 
 
 def open_digest_folder(config: Config, index: Index) -> DigestFolder:
@@ -72,17 +74,21 @@ def _links_to(text: str, urls: set[str]) -> bool:
 
 def _render_again(
     config: Config, index: Index, now: datetime, traced: TracedFile, old_text: str, shows_hidden: bool
-) -> None:
+) -> list[str]:
+    """Rewrite a file, and return the name of its edited copy if one was made."""
     source = traced.source
     text = render_corrected(config, index, now, source)
     if text == old_text:
-        return
+        return []
     if not shows_hidden and text_checksum(text) == source.checksum:  # this would only undo a user's edits
-        return
+        return []
+    copies = []
     if _may_be_edited(config, source, old_text):
         copy = save_edited_copy(config.digest_dir, traced.path, source)
         log.warning("%s was edited; that version is kept as %s, without the correction", traced.path, copy.name)
+        copies.append(copy.name)
     traced.rewrite(text, config.digest_dir)
+    return copies
 
 
 def _may_be_edited(config: Config, source: FileSource, text: str) -> bool:
