@@ -1,11 +1,15 @@
 """The links with which a recipient confirms and unsubscribes. Their secret is the only permission that they need."""
 
+from contextlib import suppress
+from datetime import date
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Path, Response
 
+from aggregator.channels import Channel, parse_channel
 from aggregator.channels.consent import OPERATOR_SERIES, MailConsent, find_consent, load_consent, set_answer
 from aggregator.channels.subscriptions import MailSubscription, find_subscription, set_active
+from aggregator.errors import AggregatorError
 from aggregator.service.context import AppContext
 from aggregator.watch import list_watches
 from aggregator.watch.recipients import confirm_address, start_digest
@@ -81,9 +85,29 @@ def _confirm(context: AppContext, address: str) -> MailConsent:
 
 def _render_subscription(context: AppContext, subscription: MailSubscription) -> Response:
     """A former recipient doesn't learn what the watch is called now."""
-    name = subscription.series
+    name, channel = subscription.series, parse_channel(f"mail:{subscription.address}")
+    is_recipient = _is_operators_recipient(context, subscription.series, channel)
     for watch in list_watches(context.index):
-        if watch.name == subscription.series and f"mail:{subscription.address}" in watch.channels:
-            name = watch.label
-    consent = load_consent(context.index, subscription.address)
-    return render_private_page("unsubscribe", context, None, subscription=subscription, name=name, consent=consent)
+        if watch.name != subscription.series:
+            continue
+        for other in filter(channel.is_same_mailbox, watch.parsed_channels):
+            name, is_recipient = watch.label, other.text not in watch.unconfirmed
+    return render_private_page(
+        "unsubscribe",
+        context,
+        None,
+        subscription=subscription,
+        name=name,
+        is_recipient=is_recipient,
+        consent=load_consent(context.index, subscription.address),
+    )
+
+
+def _is_operators_recipient(context: AppContext, series: str, channel: Channel) -> bool:
+    """Return whether an address is on the list for the digest or for the health reports, if that is the series."""
+    with suppress(AggregatorError):  # an invalid setting must not keep anybody from unsubscribing
+        if series == "digest":
+            return any(map(channel.is_same_mailbox, digest_service(context).recipients(date.max)))
+        if series == "health":
+            return channel.is_same_mailbox(parse_channel(context.config.health_channel))
+    return False
