@@ -1,6 +1,7 @@
 """Parses the address of a channel: mail:ada@example.org, https://…, file:DIR or feed."""
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal
@@ -41,6 +42,14 @@ class Channel:
     def is_same_mailbox(self, other: "Channel") -> bool:
         """Whether both are one mail address, in upper or lower case."""
         return self.kind == other.kind == "mail" and self.where.lower() == other.where.lower()
+
+
+def unique_channels(channels: Iterable[Channel]) -> list[Channel]:
+    """Return the channels without repetitions. Of the spellings of one mailbox, the first stays."""
+    unique: dict[str, Channel] = {}
+    for channel in channels:
+        unique.setdefault(channel.text.lower() if channel.kind == "mail" else channel.text, channel)
+    return list(unique.values())
 
 
 def parse_channel(text: str) -> Channel:

@@ -17,12 +17,20 @@ ONE_DAY = timedelta(days=1)
 
 def open_days(digests: DigestService) -> list[date]:
     """The days whose digests can be edited, the next one to go out first. Tomorrow is always among them."""
-    clock = digests.clock(None)
-    today = clock.day("today")
+    today = digests.clock(None).day("today")
     days = [day for day in (today - ONE_DAY, today) if digests.is_open(day)]
-    if days and days[0] < today and not any(digests.index.timeline(Everything(), clock.span(days[0]))):
+    if days and days[0] < today and not _has_stories(digests, days[0]):
         del days[0]
     return [*days, today + ONE_DAY]
+
+
+def find_missed_days(digests: DigestService, day: date) -> list[date]:
+    """Return the days before this one that have stories, and whose digest a recipient has yet to get."""
+    return [other for other in digests.list_missed_days(day) if _has_stories(digests, other)]
+
+
+def _has_stories(digests: DigestService, day: date) -> bool:
+    return any(digests.index.timeline(Everything(), digests.clock(None).span(day)))
 
 
 def change_clips(digests: DigestService, added: Collection[str], removed: Collection[str] = ()) -> None:
@@ -41,16 +49,16 @@ def change_clips(digests: DigestService, added: Collection[str], removed: Collec
         update_edits(digests.index, open_days(digests)[0], change)
 
 
-def send_draft(digests: DigestService, day: date) -> list[DigestOutcome]:
+def send_draft(digests: DigestService, day: date, *, alone: bool = False) -> list[DigestOutcome]:
     """Send a digest to its recipients now, even if its day isn't over. Later stories go into the next one.
 
-    Raises BadInput, BadSetting.
+    alone: leave the days that a recipient has missed to the next digest. Raises BadInput, BadSetting.
     """
     if day > digests.clock(None).day("today"):
         raise BadInput(f"{day} has not begun; its digest can be sent from that day on")
     if digests.is_open(day):
         update_edits(digests.index, day, lambda edits: edits)  # so that a stored digest is composed again
-    return list(digests.send(day, None, digests.recipients(day), early=True))
+    return list(digests.send(day, None, digests.recipients(day), early=True, alone=alone))
 
 
 def send_test_digest(digests: DigestService, edition: Edition, channel: Channel) -> None:

@@ -14,7 +14,7 @@ from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index, StoreEntry
 from aggregator.model import from_dict, to_dict
 from aggregator.store.entries import update_entry
-from aggregator.watch.watch import Watch
+from aggregator.watch.watch import Watch, normalise_channels
 
 WATCH_KIND = "watch"
 ALERT_KIND = "alert"  # keys: NAME for the state of a watch, NAME/SLOT for a bulletin, digest:NAME:… for sent digests
@@ -154,7 +154,12 @@ def unsubscribed_channels(index: Index, watch: Watch) -> tuple[str, ...]:
 
 
 def _load(entry: StoreEntry) -> Watch:
-    return from_dict(Watch, {"has_old_query": True, **entry.value})
+    """Earlier releases stored a mailbox once for each spelling. One that gets the messages is kept."""
+    watch = from_dict(Watch, {"has_old_query": True, **entry.value})
+    if len({channel.lower() for channel in watch.channels}) == len(watch.channels):
+        return watch
+    confirmed_first = sorted(watch.channels, key=lambda channel: channel in watch.unconfirmed)
+    return replace(watch, channels=normalise_channels(confirmed_first))
 
 
 def _get_entry(index: Index, name: str) -> StoreEntry:

@@ -7,7 +7,7 @@ from datetime import datetime, time, timedelta
 from typing import Literal, Self, get_args
 from zoneinfo import ZoneInfo
 
-from aggregator.channels.address import Channel, parse_channel
+from aggregator.channels.address import Channel, parse_channel, unique_channels
 from aggregator.errors import BadInput
 from aggregator.people.spelling.fold import key
 from aggregator.query.parser import MAX_QUERY_CHARS
@@ -150,7 +150,7 @@ class Watch:
 
 def normalise_channels(channels: Sequence[str]) -> tuple[str, ...]:
     """The channels in their stored form, without repetitions. Raises BadInput."""
-    return tuple(dict.fromkeys(parse_channel(channel).text for channel in channels))
+    return tuple(channel.text for channel in unique_channels(map(parse_channel, channels)))
 
 
 def slugify(text: str, max_chars: int = MAX_NAME_CHARS) -> str:

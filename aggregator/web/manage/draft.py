@@ -1,5 +1,6 @@
 """The data of the page on which an editor changes a digest."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import blake2b
@@ -13,7 +14,7 @@ from aggregator.digest.edits import DigestEdits, load_edits
 from aggregator.digest.sections import display_title
 from aggregator.digest.updates import update_edition
 from aggregator.service.context import AppContext
-from aggregator.watch.drafts import open_days
+from aggregator.watch.drafts import find_missed_days, open_days
 from aggregator.web.html.editions import DIGEST_TTL_S
 from aggregator.web.requests.dependencies import digest_service
 
@@ -42,6 +43,7 @@ class DigestDraft:
     """days: those that can be edited. dropped: a story for each dropped event; its id is that of the event.
 
     recipients: each with whether it has unsubscribed. fingerprint: changes when the draft does.
+    missed_days: see `find_missed_days`. earlier_draft: see `find_earlier_draft`.
     """
 
     edition: Edition
@@ -51,6 +53,8 @@ class DigestDraft:
     days: tuple[date, ...]
     recipients: tuple[tuple[Channel, bool], ...]
     fingerprint: str
+    missed_days: tuple[date, ...]
+    earlier_draft: date | None
 
 
 def load_draft(context: AppContext, day: date) -> Edition:
@@ -74,11 +78,18 @@ def edits_version(edits: DigestEdits) -> str:
     return blake2b(ascii(edits).encode(), digest_size=8).hexdigest()
 
 
+def find_earlier_draft(context: AppContext, missed_days: Sequence[date]) -> date | None:
+    """Return the missed day that must be sent first, because it still has a draft of its own."""
+    digests = digest_service(context)
+    return next((day for day in missed_days if digests.is_open(day) and not load_draft(context, day).is_empty), None)
+
+
 def describe_draft(context: AppContext, day: date) -> DigestDraft:
     index, edition = context.index, load_draft(context, day)
     edits = load_edits(index, day) or DigestEdits()
     dropped = [story for story in index.get(edits.dropped) if story and not story.is_withdrawn]
     channels = digest_service(context).recipients(day)
+    missed_days = find_missed_days(digest_service(context), day)
     return DigestDraft(
         edition=edition,
         edits=edits,
@@ -89,6 +100,8 @@ def describe_draft(context: AppContext, day: date) -> DigestDraft:
         days=tuple(sorted({day, *open_days(digest_service(context))})),
         recipients=tuple((channel, has_unsubscribed(index, "digest", channel)) for channel in channels),
         fingerprint=fingerprint(edition),
+        missed_days=tuple(missed_days),
+        earlier_draft=find_earlier_draft(context, missed_days),
     )
 
 

@@ -12,6 +12,7 @@ from aggregator.service.context import AppContext
 from aggregator.watch.status import load_deliveries
 from aggregator.web.html.files import IMMUTABLE
 from aggregator.web.html.rendering import MANAGE_STYLE, render_page
+from aggregator.web.manage.repeats import new_form_id
 from aggregator.web.requests.sessions import Session
 
 router = APIRouter()
@@ -39,6 +40,7 @@ def render_private_page(
     defaults = {
         "session": session,
         "manage_version": STYLE_VERSION,
+        "form_id": new_form_id(),
         "notice": "",
         "errors": (),
         "load_delivery_status": partial(load_delivery_status, context.index, context.config, context.now()),

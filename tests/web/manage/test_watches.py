@@ -58,7 +58,7 @@ def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: FormUser, mail
     assert "sent to ada@example.org, bo@example.org" in get_notices(user.press(page, "Send a test"))
     assert mailbox.recipients == [["ada@example.org"], ["bo@example.org"]]
     mailbox.data_error = "550 No such user"
-    assert "Not sent to bo@example.org" in get_notices(user.press(page, "Send a test"))
+    assert "Not sent to bo@example.org" in get_notices(user.press(user.open("/watches"), "Send a test"))
     page = user.press(page, "Pause")
     assert get_only_watch(user.index).is_paused
     page = user.press(page, "Resume")

@@ -1,0 +1,47 @@
+"""Recognises a form that arrives twice, as after a double click or a reload."""
+
+import secrets
+from hashlib import blake2b
+from typing import Any
+
+from aggregator.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.web.manage.mail_limits import DAILY_LIMIT, KIND
+from aggregator.web.requests.forms import SubmittedForm
+
+REPEATED_TEST = "This test was requested already, so it was not repeated. Choose “Send a test” for another one."
+
+
+def new_form_id() -> str:
+    """Return a value for the hidden field `form_id`, which differs each time that a page is shown."""
+    return secrets.token_hex(16)
+
+
+def identify_submission(form: SubmittedForm, target: str = "") -> str:
+    """Return hex digits that can't be guessed, and that are the same only for the same page, fields and target."""
+    form_id = form["form_id"] or new_form_id()
+    content = ascii((form_id, target, sorted(form.values.items())))
+    return blake2b(content.encode(), digest_size=6).hexdigest()
+
+
+def claim_test(store: KeyValueStore, key_name: str, submission: str) -> bool:
+    """Record that a key asks for a test message. Return False if it has done so with this submission before."""
+    is_new = False
+
+    def add(entry: StoreEntry | None) -> dict[str, Any] | None:
+        nonlocal is_new
+        earlier = entry.value["submissions"] if entry else []
+        is_new = submission not in earlier
+        return {"submissions": [*earlier, submission][-DAILY_LIMIT:]} if is_new else None
+
+    update_entry(store, KIND, f"{key_name} requested tests", add)
+    return is_new
+
+
+def release_test(store: KeyValueStore, key_name: str, submission: str) -> None:
+    """Let a submission that has sent no test be tried again."""
+
+    def remove(entry: StoreEntry | None) -> dict[str, Any]:
+        earlier = entry.value["submissions"] if entry else []
+        return {"submissions": [other for other in earlier if other != submission]}
+
+    update_entry(store, KIND, f"{key_name} requested tests", remove)
