@@ -29,16 +29,16 @@ def forbid_parsing(monkeypatch):
 def test_changing_a_roster_and_undoing_that_parses_nobody(people_file, monkeypatch):
     load(people_file)
     forbid_parsing(monkeypatch)
-    Journal(people_file).write(ChangeRoster("Clients", IDS))
+    Journal(people_file, load=load).write(ChangeRoster("Clients", IDS))
     assert load(people_file).rosters["clients"].members == IDS
-    Journal(people_file).undo()
+    Journal(people_file, load=load).undo()
     assert not load(people_file).rosters
 
 
 def test_a_roster_of_shipped_people_uses_the_shipped_cache_and_stays_in_its_project(tmp_path, monkeypatch):
     member = next(iter(load().entries))
     forbid_parsing(monkeypatch)
-    Journal(tmp_path / "people.toml").write(ChangeRoster("Clients", (member,)))
+    Journal(tmp_path / "people.toml", load=load).write(ChangeRoster("Clients", (member,)))
     assert load(tmp_path / "people.toml").rosters["clients"].members == (member,)
     assert not load().rosters
 

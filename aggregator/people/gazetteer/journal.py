@@ -6,11 +6,11 @@ journal.write(AddAlias("mara-quill", "Mara {music}"))
 journal.write(Reject("Beacon Hill"))
 """
 
+from collections.abc import Callable
 from datetime import date, datetime
 from pathlib import Path
 
 from aggregator.errors import BadGazetteer, BadInput
-from aggregator.people import cache
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes import record
 from aggregator.people.gazetteer.changes.operations import Operation, Undo
@@ -26,10 +26,20 @@ class ChangeRefused(BadGazetteer):
 class Journal:
     """The journal of a people file. Several processes can use it at once, because writers take a lock."""
 
-    def __init__(self, people_file: Path, folder: Path | None = None) -> None:
-        """people_file: the PEOPLE_FILE setting; the file need not exist. folder: replaces the shipped data files."""
+    def __init__(
+        self,
+        people_file: Path,
+        folder: Path | None = None,
+        *,
+        load: Callable[[Path, Path | None], Gazetteer] = loading.load,
+    ) -> None:
+        """people_file: the PEOPLE_FILE setting; the file need not exist. folder: replaces the shipped data files.
+
+        load: loads the current people for a change to a roster. `people.load` is faster, because it has a cache.
+        """
         self._people_file = people_file
         self._folder = folder
+        self._load = load
 
     @property
     def path(self) -> Path:
@@ -87,8 +97,8 @@ class Journal:
             raise ChangeRefused(f'The change "{description}" was refused: {problem}')
 
     def _find_new_roster_problems(self, changed: JournalContents) -> list[str]:
-        """The people stay as they are, so they can come from the cache, and need no check."""
-        before = cache.load(self._people_file, self._folder)
+        """The people stay as they are, so they need no check."""
+        before = self._load(self._people_file, self._folder)
         after = before.with_rosters(loading.build_rosters(changed.active_entries))
         return sorted(set(find_roster_problems(after)) - set(find_roster_problems(before)))
 
