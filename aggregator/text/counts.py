@@ -19,3 +19,8 @@ def sparkline(counts: Sequence[int]) -> str:
     """One bar for each count, scaled to the largest, with a dot for zero."""
     peak = max(counts, default=0)
     return "".join(BARS[(count * len(BARS) - 1) // peak] if count else "·" for count in counts)
+
+
+def count_utf16_units(text: str) -> int:
+    """Return the length of a text as Excel and most chat services count it. An emoji takes two units."""
+    return len(text.encode("utf-16-le", "surrogatepass")) // 2

@@ -7,12 +7,15 @@ from datetime import date, datetime
 from io import BytesIO
 from typing import Any
 
-MAX_CELL_CHARS = 32_767  # Excel reports a workbook with a longer cell as damaged
+from aggregator.text.counts import count_utf16_units
+
+MAX_CELL_CHARS = 32_767  # in UTF-16 units; Excel reports a workbook with a longer cell as damaged
 FORMULA = ("=", "+", "-", "@", "\t")  # a spreadsheet runs a cell that starts with one of these as a formula
 TRUNCATION_MARK = " […]"
 MAX_LINK_CHARS = 2_000  # Excel reports a workbook with a much longer link as damaged
 MAX_SHEET_LINKS = 65_530  # and one with more links on a sheet
 XLSX_MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+_NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")  # openpyxl's pattern lacks some
 _NEEDS_QUOTES = re.compile('[,;\t"\r\n]')
 
 
@@ -73,7 +76,7 @@ def build_sheets(
             sheet.column_dimensions[get_column_letter(number)].width = width
         height = columns = 0
         for row in _limit_links(rows):
-            truncated += sum(len(str(value)) > MAX_CELL_CHARS for value in row)
+            truncated += sum(count_utf16_units(str(value)) > MAX_CELL_CHARS for value in row)
             sheet.append([_make_cell(sheet, value) for value in row])
             height, columns = height + 1, max(columns, len(row))
         sizes[name] = height, columns
@@ -121,17 +124,17 @@ def _quote(cell: str) -> str:
 
 
 def _make_cell(sheet: Any, value: Cell) -> Any:
-    from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE, WriteOnlyCell
+    from openpyxl.cell.cell import WriteOnlyCell
 
     if not isinstance(value, str | Link):
         cell = WriteOnlyCell(sheet, value)
         if isinstance(value, date):
             cell.number_format = "yyyy-mm-dd hh:mm" if isinstance(value, datetime) else "yyyy-mm-dd"
         return cell
-    cell = WriteOnlyCell(sheet, ILLEGAL_CHARACTERS_RE.sub("", _truncate(str(value))))
+    cell = WriteOnlyCell(sheet, _NOT_IN_XML.sub("", _truncate(str(value))))
     cell.data_type = "s"
     if isinstance(value, Link) and value.url.startswith(("https://", "http://")) and len(value.url) <= MAX_LINK_CHARS:
-        cell.hyperlink = ILLEGAL_CHARACTERS_RE.sub("", value.url)
+        cell.hyperlink = _NOT_IN_XML.sub("", value.url)
         cell.style = "Hyperlink"
     return cell
 
@@ -149,6 +152,8 @@ def _make_bars(chart: Chart, data: Any, height: int, columns: int) -> Any:
 
 
 def _truncate(text: str) -> str:
-    if len(text) <= MAX_CELL_CHARS:
+    if count_utf16_units(text) <= MAX_CELL_CHARS:
         return text
-    return text[: MAX_CELL_CHARS - len(TRUNCATION_MARK)] + TRUNCATION_MARK
+    room_bytes = 2 * (MAX_CELL_CHARS - len(TRUNCATION_MARK))
+    start = text.encode("utf-16-le", "surrogatepass")[:room_bytes]
+    return start.decode("utf-16-le", "ignore") + TRUNCATION_MARK  # the cut may leave half an emoji
