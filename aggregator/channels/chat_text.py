@@ -7,6 +7,7 @@ from textwrap import wrap
 from urllib.parse import quote
 
 from aggregator.channels.message import ChatItem, Message
+from aggregator.text.counts import count_utf16_units
 from aggregator.text.printable import sanitize
 
 _PART_NUMBER_CHARS = len(" (100/100)")
@@ -15,12 +16,16 @@ _SEPARATOR = "\n\n"
 
 @dataclass(frozen=True, slots=True)
 class ChatMarkup:
-    """The text format of a service. format_link: takes the title and the quoted URL. bold: surrounds bold text."""
+    """The text format of a service. format_link: takes the title and the quoted URL. bold: surrounds bold text.
+
+    measure: returns the size of a text, in the unit of the service's limit.
+    """
 
     escape: Callable[[str], str]
     format_link: Callable[[str, str], str]
     bold: str = ""
     line_break: str = "\n"
+    measure: Callable[[str], int] = count_utf16_units
 
     def format_item(self, item: ChatItem) -> str:
         title = self.format_link(item.title, quote_url(item.url)) if item.url else self.escape(item.title)
@@ -40,17 +45,17 @@ class ChatPart:
         return f"{heading}{_SEPARATOR}{self.text}".strip()
 
 
-def split_message(message: Message, markup: ChatMarkup, max_chars: int) -> list[ChatPart]:
+def split_message(message: Message, markup: ChatMarkup, max_size: int) -> list[ChatPart]:
     """Fill each part with whole items, a paragraph each. Without items, with the lines of the message's plain text."""
-    heading = _shorten(_heading(message), lambda text: _length(markup.escape(text)) <= max_chars // 4)
-    room = max_chars - _length(markup.escape(heading) + 2 * markup.bold + _SEPARATOR) - _PART_NUMBER_CHARS
+    heading = _shorten(_heading(message), lambda text: markup.measure(markup.escape(text)) <= max_size // 4)
+    room = max_size - markup.measure(markup.escape(heading) + 2 * markup.bold + _SEPARATOR) - _PART_NUMBER_CHARS
     if message.headlines:
         items = [_fit_item(item, markup, room) for item in message.headlines]
         paragraphs, separator = [markup.format_item(item) for item in items], _SEPARATOR
     else:
         lines = (line for text in message.text.strip().split("\n") for line in _wrap_line(text, markup, room))
         items, paragraphs, separator = [], list(lines), markup.line_break
-    groups = _group_by_length(paragraphs, separator, room)
+    groups = _group_by_size(paragraphs, separator, markup, room)
     return [
         ChatPart(
             f"{heading} ({number}/{len(groups)})".strip() if len(groups) > 1 else heading,
@@ -64,18 +69,20 @@ def split_message(message: Message, markup: ChatMarkup, max_chars: int) -> list[
 def _wrap_line(line: str, markup: ChatMarkup, room: int) -> list[str]:
     """The escaped line, or, if that is too long for one message, its pieces."""
     escaped = markup.escape(line)
-    width = room // 6  # escaping turns one character into at most six
-    return [escaped] if _length(escaped) <= room else [markup.escape(piece) for piece in wrap(line, width)]
+    if markup.measure(escaped) <= room:
+        return [escaped]
+    largest_character = max(markup.measure(markup.escape(character)) for character in set(line))
+    return [markup.escape(piece) for piece in wrap(line, room // largest_character)]
 
 
-def _group_by_length(paragraphs: Sequence[str], separator: str, room: int) -> list[slice]:
+def _group_by_size(paragraphs: Sequence[str], separator: str, markup: ChatMarkup, room: int) -> list[slice]:
     groups = []
     start = used = 0
     for position, paragraph in enumerate(paragraphs):
-        if used + _length(paragraph) > room:
+        if used + markup.measure(paragraph) > room:
             groups.append(slice(start, position))
             start, used = position, 0
-        used += _length(paragraph) + len(separator)
+        used += markup.measure(paragraph) + markup.measure(separator)
     return [*groups, slice(start, None)]
 
 
@@ -83,7 +90,7 @@ def _fit_item(item: ChatItem, markup: ChatMarkup, room: int) -> ChatItem:
     """An item that fills more than a whole message loses the end of its note, then of its title, then its link."""
 
     def fits(**changes: str) -> bool:
-        return _length(markup.format_item(replace(item, **changes))) <= room
+        return markup.measure(markup.format_item(replace(item, **changes))) <= room
 
     if not fits(title=item.title[:1], note=""):
         item = replace(item, url="")
@@ -97,11 +104,6 @@ def _shorten(text: str, fits: Callable[[str], bool]) -> str:
         return text
     length = bisect_left(range(1, len(text)), True, key=lambda end: not fits(f"{text[:end]}…"))
     return f"{text[:length]}…" if length else ""
-
-
-def _length(text: str) -> int:
-    """In UTF-16 code units, which is the stricter way in which services count."""
-    return len(text.encode("utf-16-le", "surrogatepass")) // 2
 
 
 def _heading(message: Message) -> str:

@@ -21,7 +21,7 @@ LIMITS = [
     (SLACK_WORKFLOW, 4_000),
     (DISCORD, 2_000),
     (f"{DISCORD}/slack", 2_000),
-    (TEAMS, 15_000),
+    (TEAMS, 28_000),
     (f"https://chat.example/hooks/{'a1' * 13}", 4_000),
     ("https://chat.googleapis.com/v1/spaces/AAA/messages?key=k", 4_000),
     ("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", 4_000),
@@ -133,6 +133,15 @@ def test_a_long_plain_text_is_split_and_loses_no_word(url: str, max_chars: int) 
     parts = render_parts(url, replace(MESSAGE, text="word & " * 3_000 + "\nword\n" * 10, headlines=()))
     assert all(len(part) <= max_chars for part in parts)
     assert "".join(parts).count("word") == 3_010
+
+
+@pytest.mark.parametrize("word", ["ferry", "灯台", "паром", "🚢", '"_\\'])
+def test_no_post_to_teams_exceeds_its_limit_in_bytes(word: str) -> None:
+    items = tuple(ChatItem(word * 40, FERRY.url, word) for _ in range(100))
+    long_line = f"{word * 10} " * 600
+    for headlines in (items, (ChatItem(long_line, FERRY.url),), ()):
+        message = replace(MESSAGE, subject=long_line, text=long_line + "\na" * 9_000, headlines=headlines)
+        assert max(len(json.dumps(payload)) for payload in chat_payloads(TEAMS, message)) <= 28_000
 
 
 @pytest.mark.parametrize("long_field", ["title", "url", "note"])
