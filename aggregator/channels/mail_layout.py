@@ -1,7 +1,10 @@
 """Rewrites a page with the tags that mail programs keep. They drop those of HTML5, together with their styles."""
 
+import quopri
 import re
+from html import escape
 
+MAX_HTML_BYTES = 100_000  # Gmail cuts a mail at 102 KB, and the link to unsubscribe is added later
 _REPLACEMENTS = {"main": "div", "article": "div", "section": "div", "header": "div", "footer": "div", "mark": "span"}
 _TAG = re.compile(r'<(?P<slash>/?)(?P<name>\w++)(?P<attributes>(?>(?:"[^"]*+"|[^"<>])*))>')
 # Outlook for Windows limits the width only of a table. No other program reads what these comments contain.
@@ -18,6 +21,16 @@ def replace_dropped_tags(page: str) -> str:
     page: with its styles inlined, and all attributes in double quotes.
     """
     return _TAG.sub(_replace_tag, page)
+
+
+def count_sent_bytes(page: str) -> int:
+    """Return the size of a page in a mail, which is encoded as quoted-printable."""
+    return len(quopri.encodestring(page.encode("utf-8", "replace")))
+
+
+def add_notice(page: str, text: str) -> str:
+    """Return the page with a paragraph of bold text below its heading."""
+    return page.replace("</h1>", f"</h1><p><b>{escape(text)}</b></p>", 1)
 
 
 def append_to_content(page: str, markup: str) -> str:

@@ -1,7 +1,6 @@
 """Turns a digest into the message that mail, chats, webhooks and folders deliver."""
 
 import json
-import quopri
 from collections.abc import Callable
 from functools import partial
 from hashlib import blake2b
@@ -9,6 +8,7 @@ from pathlib import Path
 
 from aggregator.channels import Message
 from aggregator.channels.mail import inline_css
+from aggregator.channels.mail_layout import MAX_HTML_BYTES, count_sent_bytes
 from aggregator.channels.message import PICTURE
 from aggregator.config.settings import ENGLISH
 from aggregator.config.translation import use_language
@@ -16,8 +16,6 @@ from aggregator.digest import Edition, render
 from aggregator.digest.clip_parts import list_shorter
 from aggregator.digest.render import format_period, render_subject
 from aggregator.watch.digest_chat import list_chat_items
-
-MAX_HTML_BYTES = 100_000  # Gmail cuts a mail at 102 KB, and the link to unsubscribe is added later
 
 
 def digest_message(
@@ -70,6 +68,6 @@ def _fit_into_mail(edition: Edition, render_html: Callable[..., str]) -> tuple[E
         return edition, inline_css(render_html(edition))
     for shortened in (edition, *list_shorter(edition)):
         html = inline_css(render_html(shortened))
-        if len(quopri.encodestring(html.encode("utf-8", "replace"))) <= MAX_HTML_BYTES:
+        if count_sent_bytes(html) <= MAX_HTML_BYTES:
             return shortened, html
     return shortened, inline_css(render_html(shortened, is_too_long=True))

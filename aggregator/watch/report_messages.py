@@ -4,23 +4,27 @@ import shlex
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from hashlib import blake2b
 from typing import Any
 
 from aggregator.channels import ChatItem, Message
-from aggregator.channels.mail import MAX_MAIL_BYTES, inline_css
+from aggregator.channels.mail import inline_css
+from aggregator.channels.mail_layout import MAX_HTML_BYTES, add_notice, count_sent_bytes
 from aggregator.channels.message import MailAttachment
 from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.report import CoverageReport, ReportMail, report_mail, report_workbook
 from aggregator.report.rendering import report_query
-from aggregator.report.sections import PersonCoverage
+from aggregator.report.sections import MAX_SHORT_EVENTS, PersonCoverage
 from aggregator.text.spreadsheet import XLSX_MEDIA_TYPE
 from aggregator.watch.report_periods import get_period_name
 from aggregator.watch.watch import Watch
 
 MAX_CHAT_EVENTS = 3  # of each person
-MAX_BODY_BYTES = MAX_MAIL_BYTES - 10_000  # a channel adds the link to unsubscribe, and the note on a missing workbook
+_SHORTENED = "This mail has room for only the largest events. The workbook has more."
+_ONLY_FIGURES = "The main events, allegations and denials are too many for a mail. The workbook has them."
+_TOO_LONG = "This mail is long. If your mail program cuts it off, open the whole message."
 
 
 def has_mail(watch: Watch) -> bool:
@@ -36,7 +40,9 @@ def report_message(
     total: for a long list, the report with one section for all its names, which programs get as `people`.
     """
     shown = _hide_query(report)
-    mail = _render_mail(shown, config)
+    download = _explain_download(shown, config.web_address)
+    note = f"The workbook is too large for a mail, or the mail server refused it. {download}"
+    mail = _fit_into_mail(shown, config, note)
     identity = f"{watch.name} {report.period.start.isoformat()}\n{mail.text}"
 
     def list_items(max_events: int) -> tuple[ChatItem, ...]:
@@ -53,7 +59,7 @@ def report_message(
         headlines=list_items(MAX_CHAT_EVENTS),
         shorter_headlines=(list_items(1), list_items(0)) if report.is_long_list else (),
         heading=mail.subject,
-        attachment=_attach_workbook(shown, config) if has_mail(watch) else None,
+        attachment=_attach_workbook(shown, note) if has_mail(watch) else None,
     )
 
 
@@ -65,14 +71,40 @@ def _hide_query(report: CoverageReport) -> CoverageReport:
     return replace(report, people=(replace(section, name=report.title),))
 
 
-def _render_mail(report: CoverageReport, config: Config) -> ReportMail:
-    """A long list that is too large for a mail goes with its table alone."""
-    mail = report_mail(_without_lists(report), config.web_address, config.web_name)
-    html = inline_css(mail.html)
-    if report.is_long_list and len(mail.text) + len(html) > MAX_BODY_BYTES:
-        mail = report_mail(_without_lists(report), config.web_address, config.web_name, with_sections=False)
+def _fit_into_mail(report: CoverageReport, config: Config, note: str) -> ReportMail:
+    """Return the longest form of a report that no mail program cuts off. If there is none, it says so at its top.
+
+    note: what a channel may add in place of the workbook.
+    """
+    for mail in _render_ever_shorter(_without_lists(report), config):
         html = inline_css(mail.html)
-    return replace(mail, html=html)
+        if count_sent_bytes(html + note) <= MAX_HTML_BYTES:
+            return replace(mail, html=html)
+    return replace(mail, html=add_notice(html, _TOO_LONG))
+
+
+def _render_ever_shorter(report: CoverageReport, config: Config) -> Iterator[ReportMail]:
+    """Yield the whole report, then forms with fewer events, and then only its figures. Each has the whole table."""
+    render = partial(report_mail, web=config.web_address, name=config.web_name)
+    yield render(report)
+    for max_events in range(MAX_SHORT_EVENTS, 0, -1):
+        people = tuple(_keep_main_events(person, max_events) for person in report.people)
+        if people != report.people:
+            yield _with_notice(render(replace(report, people=people)), _SHORTENED)
+    if report.is_long_list:
+        yield render(report, with_sections=False)
+        return
+    people = tuple(replace(_keep_main_events(person, 0), statements=()) for person in report.people)
+    yield _with_notice(render(replace(report, people=people)), _ONLY_FIGURES)
+
+
+def _keep_main_events(person: PersonCoverage, max_events: int) -> PersonCoverage:
+    """Allegations and denials all stay, because a part of them could be an allegation without its denial."""
+    return replace(person, events=tuple(person.biggest_events[:max_events]), threads=(), chronology=None)
+
+
+def _with_notice(mail: ReportMail, notice: str) -> ReportMail:
+    return replace(mail, text=f"{notice}\n\n{mail.text}", html=add_notice(mail.html, notice))
 
 
 def _serialize(report: CoverageReport, total: CoverageReport | None) -> dict[str, Any]:
@@ -89,8 +121,7 @@ def _without_lists(report: CoverageReport) -> CoverageReport:
     return replace(report, people=people)
 
 
-def _attach_workbook(report: CoverageReport, config: Config) -> MailAttachment:
-    note = f"The workbook is too large for a mail. {_explain_download(report, config.web_address)}"
+def _attach_workbook(report: CoverageReport, note: str) -> MailAttachment:
     return MailAttachment(report.file_name, XLSX_MEDIA_TYPE, report_workbook(report), note)
 
 

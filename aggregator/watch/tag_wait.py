@@ -4,10 +4,10 @@ import logging
 from collections.abc import Callable, Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
-from html import escape
 from typing import Literal
 
 from aggregator.channels import ChatItem, Message
+from aggregator.channels.mail_layout import add_notice
 from aggregator.config.translation import gettext, use_language
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
@@ -60,7 +60,7 @@ def add_tag_warning(message: Message) -> Message:
     return replace(
         message,
         text=f"{warning}\n\n{message.text}",
-        html=message.html.replace("</h1>", f"</h1><p><b>{escape(warning)}</b></p>", 1),
+        html=add_notice(message.html, warning),
         data={**message.data, "warning": warning},
         headlines=(line, *message.headlines),
         shorter_headlines=tuple((line, *headlines) for headlines in message.shorter_headlines),

@@ -45,6 +45,7 @@ class Mailbox:
     recipient_errors: dict[str, str] = field(default_factory=dict)
     sender_attempts: int = 0
     max_bytes: int | None = None
+    size_error: str = "552 5.3.4 Message too big for system"
 
     @property
     def mails(self) -> list[EmailMessage]:
@@ -71,7 +72,7 @@ class Mailbox:
         if self.data_error:
             return self.data_error
         if self.max_bytes and len(envelope.original_content or b"") > self.max_bytes:
-            return "552 5.3.4 Message too big for system"
+            return self.size_error
         self.raw.append(envelope.original_content or b"")
         self.recipients.append(envelope.rcpt_tos)
         self.secure.append(session.ssl is not None or getattr(server.transport, "_ssl_protocol", None) is not None)
