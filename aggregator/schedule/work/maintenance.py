@@ -33,6 +33,10 @@ log = logging.getLogger(__name__)
 JobFunction = Callable[[Index, Config, datetime], str]
 
 
+class SomeNotSent(AggregatorError):
+    """A job has run to its end, but could not send all its messages. The text is the job's summary."""
+
+
 def heat(index: Index, config: Config, now: datetime) -> str:
     """Find the sites that cover the hottest events."""
     return ", ".join(update_hot_sites(index, now)) or "no site covers a hot event"
@@ -46,7 +50,7 @@ def digest(index: Index, config: Config, now: datetime, finish_tags: "FinishTags
 
 
 def alerts(index: Index, config: Config, now: datetime, finish_tags: "FinishTags | None" = None) -> str:
-    """Check all watches and send their alerts."""
+    """Check all watches and send their alerts. Raises SomeNotSent."""
     from aggregator.watch.checks import check_watches
 
     result = check_watches(index, config, now, finish_tags=finish_tags)
@@ -54,7 +58,10 @@ def alerts(index: Index, config: Config, now: datetime, finish_tags: "FinishTags
     alert_count = pluralize(result.told, "alert")
     counts = f"{watch_count}, {alert_count}, {result.delivered} delivered, {result.failed} failed"
     suspensions = [f"suspended: {channel}" for channel in result.parked]
-    return "; ".join([counts, *result.faults, *suspensions])
+    summary = "; ".join([counts, *result.faults, *suspensions])
+    if result.failed:
+        raise SomeNotSent(summary)
+    return summary
 
 
 def newcomers(index: Index, config: Config, now: datetime) -> str:
@@ -110,10 +117,15 @@ MAINTENANCE_JOBS: Mapping[str, JobFunction] = {
 
 @dataclass(frozen=True, slots=True)
 class JobResult:
-    """What a job has done. If it has failed, the summary says why."""
+    """What a job has done. If it has failed, the summary says why.
+
+    has_unsent: some messages were not sent. That is not recorded as a failure, or one reader's broken webhook would be
+    reported as an outage of all alerts.
+    """
 
     summary: str
     is_failed: bool = False
+    has_unsent: bool = False
 
 
 def run_job(
@@ -154,6 +166,8 @@ def _call_job(function: JobFunction, index: Index, config: Config, now: datetime
     try:
         index.refresh()  # clusters the stories that crawls have stored meanwhile
         return JobResult(function(index, config, now))
+    except SomeNotSent as error:
+        return JobResult(str(error), has_unsent=True)
     except AggregatorError as error:
         return JobResult(str(error), is_failed=True)
     except Exception as error:  # `job --due` must go on to the next job
