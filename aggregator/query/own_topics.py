@@ -54,6 +54,10 @@ def _bind(node: Node, owners: _Owners) -> Node:
     match node:
         case And(parts):
             return And(tuple(_bind_together(parts, owners)))
+        case Or(parts) if parts and all(map(_is_topic, parts)) and owners.ids and owners.exceptions:
+            # The exceptions may be a long list of names, which a server must get once and not for each topic.
+            theirs = any_of(_bind(part, replace(owners, exceptions=(_NOTHING,))) for part in parts)
+            return And((node, Constant(Or((theirs, _match_exceptions(owners))), 0)))
         case Or(parts) | Best(parts):
             return replace(node, parts=tuple(_bind(part, owners) for part in parts))
         case Not(part):
@@ -63,12 +67,15 @@ def _bind(node: Node, owners: _Owners) -> Node:
         case Exact("happening", kind) if owners.ids and owners.exceptions:
             parties = any_of(Exact("party", f"{id}:{kind}") for id in sorted(owners.ids))
             is_theirs = Constant(parties, 0)  # kept apart, so that a server gets one clause for a whole roster
-            is_excepted = _NOTHING if _NOTHING in owners.exceptions else all_of(*owners.exceptions)
-            return And((node, Constant(Or((is_theirs, is_excepted)), 0)))
+            return And((node, Constant(Or((is_theirs, _match_exceptions(owners))), 0)))
         case Everything() | Words() | Phrase() | Prefix() | Fuzzy() | Exact() | Between() | Salient():
             return node
         case _:
             assert_never(node)
+
+
+def _match_exceptions(owners: _Owners) -> Node:
+    return _NOTHING if _NOTHING in owners.exceptions else all_of(*owners.exceptions)
 
 
 def _bind_together(parts: Sequence[Node], owners: _Owners) -> Iterator[Node]:
@@ -131,6 +138,10 @@ def _is_one_name(node: Or) -> bool:
 
 def _list_people(node: Node) -> list[str]:
     return list(wanted_values(node, "celebrity", "about"))
+
+
+def _is_topic(node: Node) -> bool:
+    return isinstance(node, Exact) and node.field == "happening"
 
 
 def _has_topic(node: Node) -> bool:

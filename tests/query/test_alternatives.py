@@ -9,7 +9,6 @@ from aggregator.index import Search
 from aggregator.index.elastic.query import compile_query
 from aggregator.model import Mention
 from aggregator.query.nodes import And, Exact, any_of
-from aggregator.query.own_topics import bind_topics
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import KIT, MILO, ZORA, make_finder, result_ids
 from tests.support.stories import day, make_clusterable_story, unique_body
@@ -78,5 +77,5 @@ def test_the_printed_name_of_a_couple_does_not_make_a_topic_theirs(find):
 
 def test_a_large_roster_with_a_topic_takes_few_clauses():
     roster = any_of(Exact("celebrity", f"client{number}") for number in range(2000))
-    compiled = compile_query(bind_topics(And((roster, Exact("happening", "law")))), depth=1)
+    compiled = compile_query(And((roster, Exact("happening", "law"))))
     assert str(compiled).count("'term") < 10
