@@ -9,8 +9,9 @@ from aggregator.text.printable import sanitize
 
 MAX_COMPARED_CHARS = 8000  # of each version, from the first difference on
 MIN_MOVED_WORDS = 5  # fewer words may be somewhere in the other version by chance
-CONTEXT_WORDS = 5  # on each side of a change
-MIN_CUT_CHARS = 80  # a long change is cut to leave room for the others, but not to less than this
+MIN_CUT_CHARS = 40  # a long change is cut to leave room for the others, but not to less than this
+# The characters of each change, and the words on each side of it. The first layout in which all changes fit is used.
+LAYOUTS = ((MAX_CHARS, 5), (MAX_CHARS, 2), (240, 2), (140, 2), (100, 2), (70, 1), (MIN_CUT_CHARS, 1))
 ELLIPSIS = DiffSegment("same", "…")
 
 
@@ -21,13 +22,13 @@ def diff_excerpts(earlier_body: str, later_body: str, edit_count: int = 1) -> tu
     """
     earlier, later = _sanitize_paragraphs(earlier_body), _sanitize_paragraphs(later_body)
     segments = _compare(earlier, later)
-    change_count = sum(segment.op != "same" for segment in segments)
-    if not change_count:
+    if all(segment.op == "same" for segment in segments):
         return ()
     max_chars = min(MAX_CHARS, int(MAX_SHARE * max(len(earlier), len(later)) / edit_count))
-    max_change_chars = max(max_chars // change_count, min(MIN_CUT_CHARS, max_chars // 2))
-    context = CONTEXT_WORDS if max_chars >= MAX_CHARS // 2 else 1  # little room is better spent on the changes
-    passages = _select_passages(segments, max_change_chars, context)
+    for max_change_chars, context in LAYOUTS:
+        passages = list(_select_passages(segments, max_change_chars, context))
+        if sum(len(passage.text.strip()) for passage in passages) <= max_chars:
+            break
     return tuple(_join(_limit(passages, max_chars)))
 
 

@@ -38,6 +38,11 @@ def test_the_changed_passages_are_shown_wherever_they_are(earlier: list[str], la
     assert render(earlier, later) == expected
 
 
+def test_the_last_change_of_a_short_story_has_room_too() -> None:
+    shown = render([BOAT, REST, DOGS, PRICE], [BOAT.replace("red", "blue"), REST, DOGS, "Her agent calls it a bribe."])
+    assert "[+Her agent calls it a bribe.]" in shown
+
+
 def test_the_end_of_the_compared_part_is_no_change() -> None:
     assert render([" ".join([BOAT, *LONG])], [" ".join([BOAT.replace("red", "dark red"), *LONG])]).count("[") == 1
 
