@@ -14,6 +14,7 @@ from aggregator.spiders.discovery.credentials import strip_credentials
 from aggregator.spiders.discovery.links import absolute_url
 from aggregator.spiders.discovery.markup import fix_entities
 from aggregator.spiders.discovery.platforms import is_shared, outlet_domain
+from aggregator.text.encodings import decode_text
 from aggregator.text.urls import BadUrl, canonical, canonical_source
 
 log = logging.getLogger(__name__)
@@ -38,11 +39,11 @@ class Subscription:
 def read_opml(body: bytes, warn: Callable[[str], object] = log.warning) -> tuple[Subscription, ...]:
     """The first MAX_FEEDS feeds of an OPML file, including those in folders, without duplicates.
 
-    *warn* is called if there are more, and for each entry that is skipped.
+    *warn* is called if there are more, for each entry that is skipped, and if the file is not Unicode.
     Raises BadInput if the file is too large, is not OPML, or has no HTTP feed.
     """
     check_list_size(len(body))
-    text = decode(body, {}).lstrip("\ufeff \t\r\n")
+    text = decode_text(body, "the list of feeds", warn).lstrip()
     if "<opml" not in text[:2000].lower():
         raise BadInput("the list of feeds is not OPML; export an OPML file from your feed reader")
     start = text.lower().find("<opml")  # skips the prolog, which may declare another charset or entities

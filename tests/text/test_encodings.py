@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.errors import BadInput
+from aggregator.sites.opml import read_opml
 from aggregator.text import encodings
 from aggregator.text.json_records import read_json_records
 from aggregator.text.tables import read_table
@@ -59,3 +60,9 @@ def test_a_large_file_must_be_utf8(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     assert read_names(tmp_path, text.encode("utf-8-sig")) == (["Ada Lind", "Renée Quarrie"], [])
     with pytest.raises(BadInput, match="line 3 is not UTF-8"):
         read_names(tmp_path, text.encode("cp1252"))
+
+
+def test_an_opml_file_may_be_saved_again_in_windows_1252() -> None:
+    outline = '<outline type="rss" text="Café Weiß" xmlUrl="https://glint.example/feed"/>'
+    opml = f'<?xml version="1.0" encoding="utf-8"?><opml version="2.0"><body>{outline}</body></opml>'
+    assert [feed.title for feed in read_opml(opml.encode("cp1252"))] == ["Café Weiß"]
