@@ -90,13 +90,13 @@ def test_the_list_of_outlets_promises_no_total(client):
 
 def test_beside_a_person_only_their_own_topics_are_offered(index):
     titles = (
-        "Odalys Merrowick's former driver arrested and faces charges of fraud",
-        "Odalys Merrowick is pregnant with her first child",
-        "Odalys Merrowick files for divorce",
+        "Odalys's former driver arrested and faces charges of fraud",
+        "Odalys is pregnant with her first child",
+        "Odalys files for divorce",
     )
     stories = (make_story(f"s{n}", title, unique_body(f"w{n}x"), people=(ODALYS,)) for n, title in enumerate(titles))
     add_stories(index, [*map(tag_and_label, stories)])
     client = make_client(make_app(index))
-    assert len(list_menu(get_page(client, "/search"), "Topics")) == 3
+    assert len(list_menu(get_page(client, "/search"), "Topics")) == 4
     own_topics = list_menu(get_page(client, f"/search?celebrity={ODALYS.id}"), "Topics")
     assert [read_total(client, url) for url in own_topics.values()] == [1, 1]
