@@ -28,7 +28,7 @@ class VisitorContext:
             if without_stories != self._without_stories:
                 context = self._unrestricted
                 gazetteer = restrict_for_visitors(context.gazetteer, without_stories)
-                self._restricted = context if gazetteer is context.gazetteer else context.with_gazetteer(gazetteer)
+                self._restricted = context if gazetteer is context.gazetteer else context.restrict_to(gazetteer)
                 self._without_stories = without_stories
             return self._restricted
 

@@ -15,7 +15,9 @@ from aggregator.people import load
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.imports.intake import import_roster
 from aggregator.service.context import AppContext
+from aggregator.web.readers import ReaderState
 from aggregator.web.requests import api_keys
+from aggregator.web.views.followed import followed_searches
 from tests.support.forms import FormUser
 from tests.support.newsroom import make_full_story
 from tests.support.stories import make_named_person, unique_body
@@ -128,6 +130,21 @@ def test_no_route_gives_a_secret_to_a_visitor(visitor: FormUser) -> None:
         assert response.status_code != 500, url
         if not url.startswith(("/static/", "/metrics", f"{API}/openapi")):  # they have arbitrary words and numbers
             assert [secret for secret in SECRETS if secret in response.text.lower()] == [], url
+
+
+def test_what_a_key_has_asked_by_the_operators_names_is_not_cached_for_visitors(visitor: FormUser) -> None:
+    headers = {"Authorization": f"Bearer {api_keys.add(visitor.index, 'ada', ['watch'], NOW.now.date())}"}
+    for path, name in product(("threads", "clusters"), ("Agnes Wurzel", "emeric-dunnock")):
+        url = f"{API}/{path}?celebrity={name}"
+        assert visitor.client.get(url, headers=headers).status_code == 200
+        assert visitor.client.get(url).status_code == 404, url
+
+
+def test_a_followed_alias_of_the_operators_counts_stories_only_for_a_key(visitor: FormUser) -> None:
+    reloader = visitor.client.app.state.reloader
+    reader = ReaderState(searches=("q=Agnes+Wurzel",))
+    contexts = (reloader.current, reloader.load_for_visitors())
+    assert [search.stories for context in contexts for search in followed_searches(context, reader)] == [1, 0]
 
 
 def test_shipped_facts_stay_unless_the_operator_has_replaced_them(visitor: FormUser) -> None:

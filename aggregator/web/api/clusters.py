@@ -42,7 +42,7 @@ class ClusterListParams(FilterParams, extra="forbid"):
 def list_clusters(params: Annotated[ClusterListParams, Query()], context: CurrentContext) -> tuple[ClusterSummary, ...]:
     """The hottest among the largest clusters that have a matching story, or the most important."""
     find = {"heat": hottest_clusters, "weight": weightiest_clusters, "top": top_clusters}[params.sort]
-    return find(context, params, filter_query(params, context), params.limit)
+    return find(context, (params, context.is_restricted), filter_query(params, context), params.limit)
 
 
 @router.get("/{key}", responses=documented("cluster", 404), summary="One cluster with its stories and evidence")

@@ -37,7 +37,7 @@ class ThreadListParams(FilterParams, extra="forbid"):
 def list_threads(params: Annotated[ThreadListParams, Query()], context: CurrentContext) -> tuple[ThreadSummary, ...]:
     """The running stories with most matching stories. Pass `since` for the current ones."""
     return context.cache.get_or_set(
-        ("threads", params),
+        ("threads", params, context.is_restricted),
         threads.THREAD_TTL_S,
         lambda: threads.list_threads(context, filter_query(params, context), params.limit),
     )
