@@ -171,6 +171,7 @@ class Robots:
         if rules.crawl_delay_s:
             self._throttles.get(slot).delay_s = rules.crawl_delay_s
         if rules.crawl_delay_s > self._max_delay_s:
+            log.warning("robots.txt asks for a wait of %g s before each request: %s", rules.crawl_delay_s, origin)
             self._throttles.get(slot).limit_time(self._began_s + self._limit_s - time.monotonic())
         return rules
 

@@ -87,6 +87,12 @@ def test_the_whole_crawl_delay_slows_down_the_host(throttles, delay_s):
     assert throttles.get(SLOT).delay_s == delay_s
 
 
+@pytest.mark.parametrize(("delay_s", "is_announced"), [(7, False), (600, True)])
+def test_a_long_wait_is_announced(caplog, delay_s, is_announced):
+    find_refusals(make_crawler(f"User-agent: *\nCrawl-delay: {delay_s}"), HOME)
+    assert (f"a wait of {delay_s} s" in caplog.text) == is_announced
+
+
 @pytest.mark.parametrize("status", [200, 201, 203, 206])
 def test_the_rules_count_with_any_successful_status(status):
     assert find_refusals(make_crawler(DISALLOW_ALL, status), f"{HOME}/story") == [RobotsForbidden]
