@@ -50,10 +50,10 @@ def check_day(
 
 def _check_site(site: str, day: date, clock: Clock, history: PollHistory, records: Iterable[PageRecord]) -> SiteDay:
     start, end = clock.span(day)
-    earliest = clock.now
+    earliest = clock.now - LISTED_FOR
     missing: Counter[str] = Counter()
     for record in records:
-        earliest = min(earliest, record.first_seen, record.published or earliest)
+        earliest = min(earliest, record.first_seen - LISTED_FOR, record.published or earliest)
         if _may_be_from(record, start, end) and (reason := _why_missing(record)):
             missing[reason] += 1
 
@@ -62,7 +62,7 @@ def _check_site(site: str, day: date, clock: Clock, history: PollHistory, record
         problems.append("not over")
     elif history.all_worked is None or history.all_worked < end:
         problems.append("not crawled")
-    elif end < earliest - LISTED_FOR:
+    elif end <= earliest:
         problems.append("before first crawl")
     if history.has_gap(start, end):
         problems.append("gap")

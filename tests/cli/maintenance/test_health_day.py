@@ -32,10 +32,10 @@ def one_site(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(health, "find_open_sites", lambda *_: frozenset({"quay"}))
 
 
-def store(data_dir: Path, state: DiscoveryState, *records: PageRecord) -> None:
+def store(data_dir: Path, state: DiscoveryState, *records: PageRecord, feed: PageRecord = FEED) -> None:
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
         state.save(index, "quay")
-        index.put_pages([FEED, *records])
+        index.put_pages([feed, *records])
 
 
 @pytest.mark.parametrize(
@@ -88,6 +88,16 @@ def test_a_day_that_no_crawl_can_have_seen_is_not_complete(
 ) -> None:
     store(data_dir, CRAWLED)
     assert run("health", "--day", day, "--format", "json").records[0]["problems"] == [problem]
+
+
+@pytest.mark.parametrize(("published", "problems"), [(END + HOUR, ["before first crawl"]), (NOON, [])])
+def test_a_first_crawl_reaches_no_further_back_than_its_oldest_story(
+    run: CliRunner, data_dir: Path, published: datetime, problems: list[str]
+) -> None:
+    first_crawl = END + DAY + HOUR
+    story = replace(LINK, first_seen=first_crawl, published=published, story="0123456789abcdef")
+    store(data_dir, replace(CRAWLED, all_worked=first_crawl), story, feed=replace(FEED, first_seen=first_crawl))
+    assert run(*ASK, "--format", "json").records[0]["problems"] == problems
 
 
 def test_the_day_ends_in_the_time_zone_of_the_project(
