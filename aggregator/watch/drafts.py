@@ -26,6 +26,8 @@ def open_days(digests: DigestService) -> list[date]:
 
 def find_missed_days(digests: DigestService, day: date) -> list[date]:
     """Return the days before this one that have stories, and whose digest a recipient has yet to get."""
+    if day > digests.clock(None).day("today"):  # its digest can't be sent yet
+        return []
     return [other for other in digests.list_missed_days(day) if _has_stories(digests, other)]
 
 

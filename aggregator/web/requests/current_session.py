@@ -1,6 +1,7 @@
 """Makes the session of the current request available to every page, for its navigation."""
 
 from contextvars import ContextVar
+from dataclasses import dataclass
 
 from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
@@ -9,7 +10,16 @@ from aggregator.errors import IndexUnavailable
 from aggregator.service.context import AppContext
 from aggregator.web.requests import sessions
 
-_COOKIE: ContextVar[str] = ContextVar("session_cookie", default="")
+
+@dataclass(slots=True)
+class _SessionCookie:
+    """The cookie of one request. session: the one that it stands for, once that has been read."""
+
+    token: str
+    session: sessions.Session | None = None
+
+
+_COOKIE: ContextVar[_SessionCookie | None] = ContextVar("session_cookie", default=None)
 
 
 class SessionCookieMiddleware:
@@ -20,16 +30,26 @@ class SessionCookieMiddleware:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         cookies = HTTPConnection(scope).cookies if scope["type"] == "http" else {}
-        token = _COOKIE.set(cookies.get(sessions.COOKIE, ""))
+        token = _COOKIE.set(_SessionCookie(cookies.get(sessions.COOKIE, "")))
         try:
             await self._app(scope, receive, send)
         finally:
             _COOKIE.reset(token)
 
 
+def load_request_session(context: AppContext) -> sessions.Session | None:
+    """Return the session of the current request, which is read from the index only once. Raises IndexUnavailable."""
+    cookie = _COOKIE.get()
+    if cookie is None:
+        return None
+    if cookie.session is None:
+        cookie.session = sessions.load_session(context.index, cookie.token, context.now().now)
+    return cookie.session
+
+
 def current_session(context: AppContext) -> sessions.Session | None:
     """Only for what a page shows: a route that needs a session depends on `RequireSession`."""
     try:
-        return sessions.load_session(context.index, _COOKIE.get(), context.now().now)
+        return load_request_session(context)
     except IndexUnavailable:  # the page may still come from the cache
         return None

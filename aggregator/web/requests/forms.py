@@ -8,8 +8,8 @@ from urllib.parse import parse_qs, urlencode
 
 from fastapi import Depends, HTTPException, Request
 
-from aggregator.web.requests import sessions
 from aggregator.web.requests.api_keys import Scope
+from aggregator.web.requests.current_session import load_request_session
 from aggregator.web.requests.dependencies import CurrentContext, limit_key_rate
 from aggregator.web.requests.origin import require_same_origin
 from aggregator.web.requests.sessions import Session
@@ -38,8 +38,8 @@ async def _read_form(request: Request) -> SubmittedForm:
 Form = Annotated[SubmittedForm, Depends(_read_form)]
 
 
-def _load_session(request: Request, context: CurrentContext) -> Session | None:
-    return sessions.load_session(context.index, request.cookies.get(sessions.COOKIE, ""), context.now().now)
+def _load_session(context: CurrentContext) -> Session | None:
+    return load_request_session(context)
 
 
 OptionalSession = Annotated[Session | None, Depends(_load_session)]
