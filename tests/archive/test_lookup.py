@@ -34,7 +34,7 @@ def write_random_pages(folder, seed):
 def test_each_page_is_found_once_by_its_time(tmp_path, monkeypatch, caplog, scan_bytes):
     monkeypatch.setattr(lookup, "SCAN_BYTES", scan_bytes)
     path, pages = write_random_pages(tmp_path, seed=scan_bytes)
-    assert len(lookup.GZIP_START.findall(path.read_bytes())) > len(pages)
+    assert len(lookup.GZIP_START_PATTERN.findall(path.read_bytes())) > len(pages)
     assert [list(lookup.find_pages(tmp_path, page.fetched)) for page in pages] == [[page] for page in pages]
     assert not list(lookup.find_pages(tmp_path, START + timedelta(microseconds=1)))
     assert not caplog.records

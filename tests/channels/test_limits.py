@@ -26,6 +26,8 @@ def test_a_mail_server_that_never_answers_is_given_up(monkeypatch: pytest.Monkey
 
 def test_an_oversized_token_file_is_refused_without_being_read_to_its_end(tmp_path: Path) -> None:
     path = tmp_path / "token"
+    path.write_text("a")
+    TokenSource(file=str(path)).read()  # the first call imports ftfy
     path.write_text("a" * 200 * MAX_TOKEN_BYTES)
     with allocating_less_than(100 * MAX_TOKEN_BYTES), pytest.raises(MailUnavailable, match="must contain"):
         TokenSource(file=str(path)).read()
