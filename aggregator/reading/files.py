@@ -1,7 +1,7 @@
 """Loads pages from local files, singly or from a manifest."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
@@ -40,9 +40,12 @@ def page_from_bytes(body: bytes, url: str, fetched: datetime, headers: Mapping[s
     return Page(url=url, body=body, site=urls.find_domain(url), fetched=fetched, headers=headers or {})
 
 
-def text_page(text: bytes, url: str, fetched: datetime) -> Page:
-    """A page from plain text, in which nothing is treated as markup. Raises BadInput if it can't be decoded."""
-    markup = text_to_html(encodings.decode_text(text, repr(url)))
+def text_page(text: bytes, url: str, fetched: datetime, warn: Callable[[str], object] = lambda message: None) -> Page:
+    """A page from plain text, in which nothing is treated as markup. Raises BadInput if it can't be decoded.
+
+    warn: is called with a note if the text is not Unicode.
+    """
+    markup = text_to_html(encodings.decode_text(text, repr(url), lambda note: warn(f"{url}: {note}")))
     return page_from_bytes(
         markup.encode("utf-8", "replace"), url, fetched, {"content-type": "text/html; charset=utf-8"}
     )

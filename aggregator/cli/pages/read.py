@@ -4,6 +4,7 @@ import asyncio
 import sys
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import Annotated, Literal
 
@@ -14,7 +15,7 @@ from aggregator.cli import exit_status
 from aggregator.cli.pages.explanation import explain_pages
 from aggregator.cli.pages.parallel import process_pages
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.output import print_lines
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.reading import files
@@ -104,7 +105,7 @@ def _load_manifest(config: Config, manifest: str) -> Iterator[PageInput]:
 
 def _load_sources(config: Config, sources: Sequence[str], url: str | None, is_text: bool) -> Iterator[PageInput]:
     now = datetime.now(UTC)
-    make_page = files.text_page if is_text else files.page_from_bytes
+    make_page = partial(files.text_page, warn=print_message) if is_text else files.page_from_bytes
     web_urls = [source for source in sources if _is_web_url(source)]
     fetched = _fetch_pages(config, web_urls) if web_urls else {}
     for source in sources:
