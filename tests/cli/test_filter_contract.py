@@ -16,6 +16,7 @@ from aggregator.programs.news import NewsIndex
 from aggregator.query.keywords import FACET_HEADINGS, KEYWORDS
 from aggregator.query.nodes import ExactField
 from aggregator.service.context import AppContext
+from aggregator.web.requests import api_keys
 from aggregator.web.requests.parameters import FilterParams
 from docs.reference import commands
 from tests.support.backends import BACKENDS, temporary_index
@@ -88,7 +89,11 @@ def client(address, data_dir, monkeypatch):
     monkeypatch.setenv("AGGREGATOR_INDEX", address)
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
     with closing(open_index(address)) as index:
-        yield make_client(make_app_from_context(AppContext(config, index, load(config.people_file), lambda: NOW)))
+        client = make_client(make_app_from_context(AppContext(config, index, load(config.people_file), lambda: NOW)))
+        key = api_keys.add(index, "desk", ["watch"], NOW.now.date())  # visitors can't ask by the project's aliases
+        client.headers["Authorization"] = f"Bearer {key}"
+        yield client
+        api_keys.revoke(index, "desk")
 
 
 @pytest.fixture

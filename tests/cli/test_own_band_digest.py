@@ -22,4 +22,4 @@ def test_a_band_shares_the_file_of_its_members_and_loses_no_story_to_them(run, d
     run(*digest, "--celebrity", "Zarnelle Quix")
     assert list(folder.glob("*.md")) == [file]
     assert TITLE in file.read_text()
-    assert len(list(folder.rglob("2026-11-01.json"))) == 1
+    assert len(list(data_dir.rglob("2026-11-01.json"))) == 1

@@ -80,20 +80,18 @@ def test_a_query_of_many_words_gets_no_more_than_the_maximum_number_of_spellings
 
 
 @pytest.mark.parametrize("word", ["colour", "dating"])
-def test_no_further_forms_are_added_when_their_limit_is_reached(monkeypatch, word):
-    monkeypatch.setattr(spellings, "MAX_SPELLINGS", 0)  # so that only regional forms and those of a sense are added
-    first, *_, last = add_spellings(And((Words(word),) * 100)).parts
+def test_no_further_forms_are_added_when_their_limit_is_reached(word):
+    first, *_, last = add_spellings(And((Words(word),) * 100), max_spellings=0).parts
     assert first != Words(word)
     assert last == Words(word)
 
 
 @pytest.mark.parametrize(("depth", "word"), [(19, "colour"), (15, "dating")])
-def test_a_word_that_is_nested_too_deeply_stays_as_it_is(monkeypatch, depth, word):
-    monkeypatch.setattr(spellings, "MAX_SPELLINGS", 0)
+def test_a_word_that_is_nested_too_deeply_stays_as_it_is(depth, word):
     node = Words(word)
     for _ in range(depth):
         node = Weighted(node, 2)
-    assert add_spellings(node) == node
+    assert add_spellings(node, max_spellings=0) == node
 
 
 def test_a_long_phrase_gets_no_spellings():
