@@ -6,8 +6,8 @@ _NAMED_RECIPIENT = re.compile(
     r"""
     (?:^|(?<=[,;\n]))[ \t]*+
     (?:
-        "(?:[^"\\\n]|\\.){0,200}+"[ \t]*+
-      | (?:(?!feed\b)(?:[^"@:/<>,;.\n]|\.(?!\w)){1,80}+,)?  # a surname, unlike another channel or a mistyped address
+        "(?>(?:[^"\\\n]|\\.){0,200})"[ \t]*+
+      | (?:(?!feed\b)(?>(?:[^"@:/<>,;.\n]|\.(?!\w)){1,80}),)?  # a surname, unlike a channel or a mistyped address
         [^"@:<>,;\n]{0,200}+
     )
     <(?P<address>[^<>\s@]++@[^<>\s]++)>

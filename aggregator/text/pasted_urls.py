@@ -3,7 +3,8 @@
 import re
 
 _MARKDOWN_LINK = re.compile(
-    r"""\[(?P<label>(?:[^\[\]]|\[[^\[\]]*+\])*+)\]\(\s*+(?P<target>(?:[^\s()]|\([^\s()]*+\))++)(?:\s++"[^"]*+")?\s*+\)"""
+    r"\[(?P<label>(?>(?:[^\[\]]|\[[^\[\]]*+\])*))\]"
+    r"""\(\s*+(?P<target>(?>(?:[^\s()]|\([^\s()]*+\))+))(?:\s++"[^"]*+")?\s*+\)"""
 )
 _MARKS = "<>`*"  # around an address: an automatic link, code or emphasis
 # No other entity is decoded, because "&copy=2" is a parameter. One that is escaped twice stays, or the id would change.
