@@ -1,5 +1,7 @@
 """A private watch is hidden from other keys and from the public."""
 
+import re
+
 import pytest
 
 from aggregator.store.change_log import load_changes
@@ -9,6 +11,8 @@ from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser, get_only_watch
 from tests.support.newsroom import NOON
 from tests.support.web import API, NOW, get_text
+
+FORM_ID = re.compile(r'name="form_id" value="\w+"')  # it is new on every page
 
 TITLE = "My Clients (Q4)"
 
@@ -33,7 +37,8 @@ def test_another_key_cannot_see_or_change_a_private_watch_in_the_browser(
             colleague.client.post(f"/watches/{name}/{action}", data=data) for name in (private_watch.name, "none")
         ]
         assert [response.status_code for response in responses] == [404, 404]
-        assert responses[0].text == responses[1].text
+        private, missing = (FORM_ID.sub("", response.text) for response in responses)
+        assert private == missing
     assert colleague.client.get(f"/watches/{private_watch.name}/edit").status_code == 404
     assert get_only_watch(colleague.index) == private_watch
 

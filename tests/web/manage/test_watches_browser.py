@@ -107,7 +107,7 @@ def test_a_weekly_report_links_to_a_page_with_its_condition(ada: KeyboardUser) -
     ada.press("link", "The full report")
     ada.press("button", "Last month")
     expect(ada.page.locator("main")).to_contain_text("This report counts only stories about Odalys Merrowick, at quay")
-    expect(ada.page.locator("main")).to_contain_text("names Odalys Merrowick and meets that condition")
+    expect(ada.page.locator("main")).to_contain_text("is tagged with Odalys Merrowick and meets that condition")
     ada.snapshot()
 
 
