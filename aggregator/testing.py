@@ -12,16 +12,16 @@ from scrapy.crawler import Crawler
 from scrapy.utils.misc import arg_to_iter
 
 from aggregator.config import Config
+from aggregator.crawl.pages.item_editing import run_item_editor, to_response
 from aggregator.errors import BadInput
 from aggregator.model import Page, Story
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.pipeline.settings import scrapy_settings
+from aggregator.pipeline.scrapy_settings import scrapy_settings
 from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.reading import files
 from aggregator.spiders.base import NewsSpider
-from aggregator.spiders.support.item_editing import run_item_editor, to_response
-from aggregator.text.urls import join_url
+from aggregator.utils.urls import join_url
 
 
 def read_saved_page(spider_class: type[Spider], path: str | Path, url: str, *, callback: str = "parse") -> Story:

@@ -14,7 +14,7 @@ from typing import Any
 from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.model import Story
-from aggregator.pipeline.imports import parse_story
+from aggregator.operations.importing.importer import parse_story
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.watch import Pace, Watch, WatchQueryParser, add_watch
 from aggregator.watch.checks import check_watches

@@ -14,8 +14,8 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
-from aggregator.archive.foreign import ForeignReader
 from aggregator.config import project
+from aggregator.pipeline.archive.foreign import ForeignReader
 from aggregator.pipeline.foreign_pages import SiteFinder
 from aggregator.pipeline.specs import load_spiders
 from benchmarks import labelled

@@ -20,18 +20,18 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 from aggregator import demo
-from aggregator.archive import runs
 from aggregator.cli import exit_status
+from aggregator.config.environment import PREFIX
 from aggregator.config.project import PARTS
 from aggregator.demo.drafts import read_drafts
 from aggregator.demo.outlets import SITE_RENDERERS
 from aggregator.demo.rendering import OutletRenderer
-from aggregator.environment import PREFIX
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.model import Page
 from aggregator.people.gazetteer.changes.imported import imports_directory
 from aggregator.people.gazetteer.changes.record import journal_path
-from aggregator.text.printable import sanitize
+from aggregator.pipeline.archive import runs
+from aggregator.utils.printable import sanitize
 
 ROOT = Path(__file__).parent.parent
 PEOPLE_FILE = Path("settings", "people.toml")  # in a project

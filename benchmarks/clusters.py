@@ -23,7 +23,8 @@ from pathlib import Path
 from statistics import mean
 from typing import Any
 
-from aggregator.clusters import ClusterInput, assign_events, events, profile
+from aggregator.clusters import ClusterInput, assign_events, profile
+from aggregator.clusters import assigning as events
 from aggregator.model import TaggedPerson
 from aggregator.people import tagger
 from benchmarks import labelled

@@ -14,13 +14,13 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from itertools import accumulate, islice
 
-from aggregator.dedupe.thread_writer import PROGRESS
+from aggregator.clusters.dedupe.thread_writer import PROGRESS
+from aggregator.clusters.threads.grouper import new_thread_id
 from aggregator.index import Index, open_index
 from aggregator.model import Attribution, Fetch, Field, Mention, PageRecord, Profile, Story, TaggedPerson
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry
-from aggregator.store.entries import update_entry
-from aggregator.threads.grouper import new_thread_id
+from aggregator.utils.store.entries import update_entry
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 STORIES_PER_DAY = 1_000

@@ -30,12 +30,12 @@ from statistics import mean
 
 from aggregator.cli.watches.add import build_watch
 from aggregator.config import Config
+from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.index.retag_queue import VERSION_ENTRY
 from aggregator.model import Story
-from aggregator.query.nodes import Everything
-from aggregator.schedule.timing.plan import Plan
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 from aggregator.version import __version__
 from aggregator.watch.store import add_watch
 from benchmarks import day_index, labelled

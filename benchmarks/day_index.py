@@ -18,10 +18,10 @@ from typing import Any
 from aggregator.clusters import commonness
 from aggregator.config import Config
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.model import Profile, Story
-from aggregator.pipeline.imports import parse_story
+from aggregator.operations.importing.importer import parse_story
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.query.nodes import Everything
 from benchmarks import labelled
 
 DIFFERENT_STORIES = 2_100  # the later ones of the set are left for crawls

@@ -20,8 +20,8 @@ from aggregator.config import Config
 from aggregator.digest import Edition
 from aggregator.index import open_index
 from aggregator.model import Story
+from aggregator.operations.importing.importer import parse_story
 from aggregator.people import load
-from aggregator.pipeline.imports import parse_story
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.watch.digests import DigestService
 from aggregator.watch.watch import Watch

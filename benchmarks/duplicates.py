@@ -18,11 +18,11 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.clusters import ClusterInput, profile
+from aggregator.clusters.dedupe.originals import MIN_PROFILE_SIMILARITY
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, duplicate_probability
 from aggregator.clusters.same_news import StoryText, is_duplicate
 from aggregator.clusters.window import StoryWindow, cosine_similarity
-from aggregator.dedupe.duplicates import MIN_PROFILE_SIMILARITY
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 from benchmarks import labelled
 from benchmarks.environments import add_peers_option, python_with
 from benchmarks.results import Results

@@ -21,7 +21,7 @@ from pathlib import Path
 from aggregator import cli
 from aggregator.index import open_index
 from aggregator.model import Story
-from aggregator.text.urls import story_id
+from aggregator.utils.urls import story_id
 from benchmarks.corpus import mark_as_threaded, tag_person
 from benchmarks.results import Results
 

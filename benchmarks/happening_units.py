@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.model import Mention
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 from benchmarks import labelled
 
 LABELS_FILE = Path(__file__).with_name("happening_labels.jsonl")

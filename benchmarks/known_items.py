@@ -14,7 +14,7 @@ from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from aggregator.text.wordlists import read_list
+from aggregator.utils.wordlists import read_list
 from benchmarks import labelled
 from benchmarks.results import Results
 

@@ -12,7 +12,7 @@ from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
 from typing import Any
 
-from aggregator.text.urls import site_of
+from aggregator.utils.urls import site_of
 from benchmarks.results import DATA_DOCS
 
 DATA_VARIABLE = "AGGREGATOR_BENCHMARK_DATA"

@@ -21,11 +21,11 @@ from pathlib import Path
 from statistics import mean
 from tempfile import TemporaryDirectory
 
-from aggregator.archive import packed, runs
-from aggregator.archive.compaction import compact
-from aggregator.archive.lookup import find_pages
-from aggregator.archive.removal import remove_pages
 from aggregator.model import Page
+from aggregator.pipeline.archive import packed, runs
+from aggregator.pipeline.archive.compaction import compact
+from aggregator.pipeline.archive.lookup import find_pages
+from aggregator.pipeline.archive.page_removal import remove_pages
 from aggregator.pipeline.recheck import RECHECK_AGES_H
 from benchmarks import labelled
 from benchmarks.results import Results

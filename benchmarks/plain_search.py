@@ -9,8 +9,8 @@ from typing import Any
 from urllib.request import Request, urlopen
 
 from aggregator.index import Search, open_index
+from aggregator.index.query.nodes import Or, Words
 from aggregator.model import Story
-from aggregator.query.nodes import Or, Words
 
 DEPTH = 10  # results per query
 

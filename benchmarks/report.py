@@ -11,9 +11,9 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from aggregator.index import open_index
-from aggregator.query.nodes import Between, Everything
-from aggregator.report import build_report
-from aggregator.text.days import Clock
+from aggregator.index.query.nodes import Between, Everything
+from aggregator.utils.days import Clock
+from aggregator.watch.report import build_report
 from benchmarks.corpus import Corpus, fill, time_of
 from benchmarks.results import Results
 from benchmarks.stopwatch import Stopwatch

@@ -25,8 +25,8 @@ from typing import Any, NamedTuple
 
 import aggregator
 from aggregator.errors import UnknownPerson
-from aggregator.programs.news import NewsIndex
-from aggregator.programs.story import Story
+from aggregator.python_api.news import NewsIndex
+from aggregator.python_api.story import Story
 from benchmarks import labelled
 from benchmarks.results import Results
 

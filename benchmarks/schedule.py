@@ -17,8 +17,8 @@ from heapq import heappop, heappush
 from statistics import median, quantiles
 
 from aggregator.config.times import QuietHours
-from aggregator.schedule.timing.intervals import CrawlBudget, IntervalLimits
-from aggregator.schedule.timing.rhythm import A_DAY, HOUR, WINDOW, Rhythm, estimate_rhythm
+from aggregator.crawl.schedule.timing.intervals import CrawlBudget, IntervalLimits
+from aggregator.crawl.schedule.timing.rhythm import A_DAY, HOUR, WINDOW, Rhythm, estimate_rhythm
 from benchmarks.results import Results
 
 SITES = 30
@@ -42,7 +42,7 @@ class Site:
         return self.published[max(0, first - 20) : bisect_right(self.published, now)]
 
     def learn_rhythm(self, now: datetime) -> Rhythm:
-        """Estimate the site's rhythm, as `aggregator.schedule` does from the index."""
+        """Estimate the site's rhythm, as `aggregator.crawl.schedule` does from the index."""
         start = (now - WINDOW).replace(minute=0, second=0, microsecond=0)
         counts = [0] * (WINDOW // HOUR + 1)
         for timestamp in self.known_stories(now):

@@ -23,10 +23,10 @@ from urllib.parse import urlencode
 
 from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
-from aggregator.query.fields import Lookup
+from aggregator.index.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest
-from aggregator.service.context import AppContext
-from aggregator.text.days import Clock
+from aggregator.search.context import AppContext
+from aggregator.utils.days import Clock
 from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
 from benchmarks.corpus import Corpus, Query, mark_as_threaded

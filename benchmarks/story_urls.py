@@ -4,7 +4,7 @@ import argparse
 import csv
 from pathlib import Path
 
-from aggregator.text.urls import is_listing_like, is_story_like
+from aggregator.utils.urls import is_listing_like, is_story_like
 from benchmarks import labelled
 from benchmarks.results import Results
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 import aggregator
 from aggregator.errors import UnknownPerson
-from aggregator.programs.news import NewsIndex
+from aggregator.python_api.news import NewsIndex
 from benchmarks.digests import Row, read_rows
 from benchmarks.results import Results
 

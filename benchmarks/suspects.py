@@ -15,7 +15,7 @@ from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.model import Page
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 from benchmarks import labelled, scrapinghub
 from benchmarks.labelled import LabelledPage
 from benchmarks.results import Results

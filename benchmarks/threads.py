@@ -21,13 +21,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from aggregator.clusters import ClusterInput, assign_events, profile
-from aggregator.dedupe.assignments import StoryLabels
+from aggregator.clusters.dedupe.assignments import StoryLabels
+from aggregator.clusters.threads.grouper import ThreadGrouper
+from aggregator.clusters.threads.similarity import ThreadStory
 from aggregator.happenings.labels import label_happenings
 from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.people import Tagger, load
-from aggregator.threads.grouper import ThreadGrouper
-from aggregator.threads.similarity import ThreadStory
 from benchmarks import labelled
 from benchmarks.results import Results
 

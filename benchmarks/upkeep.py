@@ -17,16 +17,16 @@ from pathlib import Path
 from statistics import mean, median
 from tempfile import TemporaryDirectory
 
-from aggregator.archive.packing import locate_records, pack_files
-from aggregator.archive.removal import remove_pages
-from aggregator.archive.runs import walk_files
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Page
-from aggregator.operations.takedown.target import TakedownTarget
-from aggregator.pipeline.imports import import_files
-from aggregator.pipeline.reprocess.retag_job import QueueRetagger
+from aggregator.operations.importing.importer import import_files
+from aggregator.operations.jobs.retag import QueueRetagger
+from aggregator.pipeline.archive.packing import locate_records, pack_files
+from aggregator.pipeline.archive.page_removal import remove_pages
+from aggregator.pipeline.archive.runs import walk_files
+from aggregator.pipeline.takedowns.target import TakedownTarget
 from benchmarks import labelled
 from benchmarks.packing import FETCHES, load_gossip_pages
 from benchmarks.results import format_spread

@@ -9,18 +9,18 @@ from dataclasses import dataclass
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
-from aggregator.archive import runs
-from aggregator.archive.compaction import compact
 from aggregator.config import Config
 from aggregator.digest.composing import compose_day, load_or_compose
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import AggregatorError
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import And, Exact, Words
 from aggregator.model import Page, Story
 from aggregator.operations.backup import create_backup, verify_backup
 from aggregator.operations.backup.creating import list_backups
-from aggregator.query.nodes import And, Exact, Words
-from aggregator.text.days import Clock
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.compaction import compact
+from aggregator.utils.days import Clock
 from tests.support.archive_runs import write_past_run
 from tests.support.migration import make_migration
 from tests.support.stories import day, make_wire_story

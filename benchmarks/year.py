@@ -15,7 +15,7 @@ from typing import Any
 
 from aggregator.config import Config
 from aggregator.model import Story
-from aggregator.pipeline.imports import parse_story
+from aggregator.operations.importing.importer import parse_story
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.watch.grave_news import UrgencyJudge
 from benchmarks import labelled

@@ -10,7 +10,7 @@ from openpyxl import load_workbook
 import aggregator
 from aggregator.claims.stage import label_claim
 from aggregator.index import open_index
-from aggregator.programs.assistants import AssistantTools
+from aggregator.python_api.mcp_server import AssistantTools
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.cli import CliRunner
 from tests.support.past_year import OTHERS, make_event, store, story_id

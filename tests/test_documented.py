@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from aggregator.config import Config
-from aggregator.spiders.discovery.site import Site
+from aggregator.crawl.discovery.site import Site
 from docs import python_reference, reference
 
 ROOT = Path(__file__).parent.parent

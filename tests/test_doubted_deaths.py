@@ -9,9 +9,9 @@ from aggregator.digest import render
 from aggregator.digest.old_news import drop_old_news
 from aggregator.digest.render import headline
 from aggregator.digest.updates import update_edition
-from aggregator.ranking.caveat_reading import read_caveats
-from aggregator.ranking.doubted_deaths import find_doubt
-from aggregator.ranking.events import WeightedEvent
+from aggregator.search.ranking.caveat_reading import read_caveats
+from aggregator.search.ranking.doubted_deaths import find_doubt
+from aggregator.search.ranking.events import WeightedEvent
 from tests.support.digests import compose_digest
 from tests.support.durations import HOUR, MINUTE
 from tests.support.happenings import tag_and_label

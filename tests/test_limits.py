@@ -10,14 +10,14 @@ TABLE = (Path(__file__).parent.parent / "docs" / "limits.md").read_text(encoding
 ROWS = re.findall(r"^\| ([^|]+) \| (\d+(?:,\d{3})*)[^|]* \| `([\w.]+)\.([A-Z_]+)` \|$", TABLE, re.MULTILINE)
 # Limits that are not in the table, and whose own tests replace them, because the real size would take too long.
 CEILINGS = {
-    "archive.compaction:MAX_FILE_BYTES": 4 << 30,
-    "archive.packed:MAX_FRAME_BYTES": 128 << 20,
-    "archive.packed:MAX_SORT_BYTES": 512 << 20,
+    "pipeline.archive.compaction:MAX_FILE_BYTES": 4 << 30,
+    "pipeline.archive.packed:MAX_FRAME_BYTES": 128 << 20,
+    "pipeline.archive.packed:MAX_SORT_BYTES": 512 << 20,
     "channels.webhook:MAX_PAUSES_S": 300,
     "cli.events.show:MAX_STORIES": 2000,
     "cli.terminal.log:MAX_BUFFERED_RECORDS": 5000,
-    "programs.assistants:MAX_STORIES": 200,
-    "report.building:MAX_LISTED_STORIES": 20_000,
+    "python_api.mcp_server:MAX_STORIES": 200,
+    "watch.report.building:MAX_LISTED_STORIES": 20_000,
     "search.stand_ins:MAX_COPIES": 2000,
     "watch.backtest:MAX_SIMULATED_STORIES": 5000,
     "watch.state:MAX_BULLETINS": 500,

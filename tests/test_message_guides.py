@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.config.times import Recurrence
-from aggregator.text.spreadsheet import build_workbook
+from aggregator.utils.spreadsheet import build_workbook
 from tests.support.console_examples import Shell
 from tests.support.forked import ROOT, ForkedProcess
 from tests.support.mail import Mailbox

@@ -32,7 +32,7 @@ from aggregator.happenings.detect import detect_in_language
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.spelling.language import detect_language, guess_language, is_frequent_word, rules_of
 from aggregator.reading.language import choose_language
-from aggregator.text.boilerplate import UI_LABEL
+from aggregator.people.boilerplate import UI_LABEL
 from tests.support.gazetteer_entries import CAST
 
 text, *other_texts = sys.argv[1:]
@@ -60,7 +60,7 @@ def follow_recipe(package: Path) -> None:
     module = package / "people" / "word_lists.py"
     source = module.read_text(encoding="utf-8")
     module.write_text(re.sub(r"(?m)^(OTHER_LANGUAGES = \(.*)\)$", r'\1, "zz")', source), encoding="utf-8")
-    shutil.copy(package / "locale" / "de.po", package / "locale" / "zz.po")
+    shutil.copy(package / "config" / "locale" / "de.po", package / "config" / "locale" / "zz.po")
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,7 @@ from openpyxl import Workbook
 
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.imports.foreign import LONGEST_NAME, MOST_ALIASES, read_rows
-from aggregator.text.tables import HEADER_SEARCH_ROWS
+from aggregator.utils.tables import HEADER_SEARCH_ROWS
 
 
 def write_csv(path: Path, rows: list[list[str]]) -> Path:

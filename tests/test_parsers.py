@@ -8,16 +8,16 @@ from pathlib import Path
 from hypothesis import example, given
 from hypothesis import strategies as st
 
+from aggregator.crawl.discovery import feeds, sitemaps
 from aggregator.errors import AggregatorError, BadInput
+from aggregator.index.query import parser
+from aggregator.index.query.fields import FIELDS
+from aggregator.operations.sites.opml import Subscription, read_opml
 from aggregator.people.gazetteer.imports import foreign
 from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow
-from aggregator.query import parser
-from aggregator.query.fields import FIELDS
 from aggregator.reading import page_data
-from aggregator.sites.opml import Subscription, read_opml
-from aggregator.spiders.discovery import feeds, sitemaps
-from aggregator.text import jsonlines, tables
-from aggregator.text.encodings import decode_text
+from aggregator.utils import jsonlines, tables
+from aggregator.utils.encodings import decode_text
 from tests.support.fuzzing import accepting_unknown_happening, fuzz_settings
 
 SETTINGS = fuzz_settings()

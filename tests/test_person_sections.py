@@ -16,13 +16,13 @@ from openpyxl import load_workbook
 
 from aggregator.digest import compose, gather, render
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Between, Exact
 from aggregator.model import Evidence, Story, TaggedPerson
-from aggregator.query.nodes import Between, Exact
-from aggregator.report import CoverageReport, build_report, render_html, render_text, report_workbook
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch.bulletin import AlertHistory
 from aggregator.watch.detection import find_alerts
-from aggregator.watch.events import EventLoader
+from aggregator.watch.event_loader import EventLoader
+from aggregator.watch.report import CoverageReport, build_report, render_html, render_text, report_workbook
 from aggregator.watch.watch import Watch
 from tests.support.newsroom import NOON, ODALYS, TAVIAN
 from tests.support.stories import make_story

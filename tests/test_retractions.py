@@ -10,13 +10,13 @@ import feedparser
 import pytest
 from lxml import html
 
-from aggregator import digest, report
+from aggregator import digest
 from aggregator.config import Config
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Between, Everything
 from aggregator.model import Evidence, Fetch, Mention, Notice
-from aggregator.query.nodes import Between, Everything
-from aggregator.watch import Watch, add_watch
+from aggregator.watch import Watch, add_watch, report
 from aggregator.watch.backtest import backtest_last_week
 from aggregator.watch.checks import check_watches
 from tests.support.newsroom import NOON, ODALYS, make_full_story

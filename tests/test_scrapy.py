@@ -20,14 +20,14 @@ from typing import Any
 import pytest
 from hatchling.build import build_editable
 
-from aggregator.archive.runs import ArchiveWriter
+from aggregator.crawl.schedule.crawl_leases import CrawlLeases
+from aggregator.crawl.schedule.job import crawl_job_name
+from aggregator.crawl.schedule.timing.history import JobHistory
 from aggregator.demo.outlets import DemoOutlets
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.model import Page, Story
-from aggregator.query.nodes import Everything
-from aggregator.schedule.crawl_leases import CrawlLeases
-from aggregator.schedule.job import crawl_job_name
-from aggregator.schedule.timing.history import JobHistory
+from aggregator.pipeline.archive.runs import ArchiveWriter
 from tests.support import forked
 from tests.support.articles import make_article_html
 from tests.support.demo_client import YESTERDAY_NOON

@@ -9,7 +9,7 @@ import pytest
     ("category", "module", "fails"),
     [
         (DeprecationWarning, "tld.base", False),
-        (DeprecationWarning, "aggregator.text.urls", True),
+        (DeprecationWarning, "aggregator.utils.urls", True),
         (DeprecationWarning, "tests.test_warnings", True),
         (ResourceWarning, "tld.base", True),  # it is raised wherever garbage is collected
     ],

@@ -46,7 +46,7 @@ def test_the_wheel_contains_the_project_template_and_no_private_files(wheel: Pat
     names = set(zipfile.ZipFile(wheel).namelist())
     assert {f"aggregator/_project/pipelines/{stage}.py" for stage in STAGES} <= names
     assert {"aggregator/_project/scrapy.cfg", "aggregator/py.typed"} <= names
-    assert {f"aggregator/locale/{code}.po" for code in ("de", "es", "fr", "it", "pt")} <= names
+    assert {f"aggregator/config/locale/{code}.po" for code in ("de", "es", "fr", "it", "pt")} <= names
     assert "aggregator/_project/settings/people.toml" in names
     assert any(name.startswith("aggregator/people/data/") for name in names)
     assert any(name.startswith("aggregator/demo/templates/") for name in names)

@@ -6,8 +6,8 @@ from typing import Any, BinaryIO
 from aggregator.attribution.attributor import Attributor
 from aggregator.errors import BadInput
 from aggregator.model import Attribution, Claim, Evidence, to_dict
-from aggregator.text import jsonlines
-from aggregator.text.jsonlines import Line
+from aggregator.utils import jsonlines
+from aggregator.utils.jsonlines import Line
 
 Labeller = Callable[[str, str, Sequence[Attribution]], tuple[Evidence | None, Claim]]
 

@@ -9,7 +9,7 @@ from functools import cached_property
 from aggregator.attribution.english.names import REQUIRED_WORDS
 from aggregator.model import Field, Span
 from aggregator.people.spelling.fold import Folded, fold_story_text
-from aggregator.text.sentences import sentence_starts
+from aggregator.utils.sentences import sentence_starts
 
 MAX_SENTENCE_CHARS = 1_000  # on either side of a name, for text without full stops
 MAX_QUOTATION_CHARS = 3_000  # a mark that is not closed by then opens no quotation

@@ -7,8 +7,8 @@ from textwrap import wrap
 from urllib.parse import quote
 
 from aggregator.channels.message import ChatItem, Message
-from aggregator.text.counts import count_utf16_units
-from aggregator.text.printable import sanitize
+from aggregator.utils.counts import count_utf16_units
+from aggregator.utils.printable import sanitize
 
 _PART_NUMBER_CHARS = len(" (100/100)")
 _SEPARATOR = "\n\n"

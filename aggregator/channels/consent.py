@@ -16,7 +16,7 @@ from aggregator.config import Config
 from aggregator.config.settings import DEFAULT_WEB_NAME
 from aggregator.config.translation import gettext, use_language
 from aggregator.model import from_dict, to_dict
-from aggregator.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.entries import KeyValueStore, update_entry
 
 KIND = "consent"  # of the entries in the key-value store
 OPERATOR_SERIES = frozenset({"digest", "health"})  # all other series of mails are watches

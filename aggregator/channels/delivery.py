@@ -17,7 +17,7 @@ from aggregator.channels.webhook import WebhookClient
 from aggregator.config import Config
 from aggregator.errors import BadSetting, IndexUnavailable
 from aggregator.fetch.guarding.targets import allowed_hosts
-from aggregator.store.entries import KeyValueStore
+from aggregator.utils.store.entries import KeyValueStore
 
 log = logging.getLogger(__name__)
 

@@ -6,8 +6,8 @@ import os
 from pathlib import Path
 
 from aggregator.channels.message import Message, NotDelivered
-from aggregator.text import jsonlines
-from aggregator.text.files import flush_to_disk, make_folder
+from aggregator.utils import jsonlines
+from aggregator.utils.files import flush_to_disk, make_folder
 
 
 def append(message: Message, folder: Path) -> None:

@@ -10,7 +10,7 @@ from email.policy import EmailPolicy
 from email.utils import formataddr
 from typing import Any
 
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 _ENCODED_WORD_START = "=?"
 

@@ -11,8 +11,8 @@ from pathlib import Path
 from aggregator.channels.message import MailUnavailable
 from aggregator.config import project
 from aggregator.errors import BadInput
-from aggregator.text.encodings import decode_text
-from aggregator.text.printable import sanitize
+from aggregator.utils.encodings import decode_text
+from aggregator.utils.printable import sanitize
 
 COMMAND_TIMEOUT_S = 30.0
 MAX_TOKEN_BYTES = 16_384

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.channels.message import MailUnavailable, NotDelivered, Unsubscribed
-from aggregator.text.pauses import growing_pause
+from aggregator.utils.pauses import growing_pause
 
 # A channel is given up only when both limits are reached, because a server may be down for a weekend.
 SUSPEND_AFTER_FAILURES = 8

@@ -7,7 +7,7 @@ from hashlib import blake2b
 
 from aggregator.channels.address import Channel
 from aggregator.model import from_dict, to_dict
-from aggregator.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.entries import KeyValueStore, update_entry
 
 KIND = "subscription"  # of the entries in the key-value store
 SECRET_BYTES = 16

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from aggregator.claims.cues import compile_cues, cue_pattern, read_cues
 from aggregator.model import Field, Span
-from aggregator.text.sentences import sentence_spans
+from aggregator.utils.sentences import sentence_spans
 
 MAX_BODY_CHARS = 8_000  # a story states and disputes its main claim before this
 MAX_SENTENCE_CHARS = 500

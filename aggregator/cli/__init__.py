@@ -11,7 +11,7 @@ from aggregator.cli.program import app as app
 from aggregator.cli.terminal.output import print_message
 from aggregator.cli.terminal.zones import print_zone_note
 from aggregator.errors import AggregatorError
-from aggregator.imports import fast_imports
+from aggregator.utils.imports import fast_imports
 
 
 def main() -> None:

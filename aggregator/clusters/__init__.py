@@ -5,7 +5,7 @@ assign_events([ClusterInput("a", profile(title, body, people), published), ...])
 """
 
 from aggregator.clusters.assigner import assign_events
-from aggregator.clusters.profile import profile
+from aggregator.clusters.profiles import profile
 from aggregator.clusters.window import ClusterInput
 
 __all__ = ["ClusterInput", "assign_events", "profile"]

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 from itertools import groupby
 
-from aggregator.clusters.events import EventGrouper
+from aggregator.clusters.assigning import EventGrouper
 from aggregator.clusters.window import MAX_SPAN, ClusterInput
 
 

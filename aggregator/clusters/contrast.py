@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from operator import mul
 
+from aggregator.clusters.threads.similarity import dot_product
 from aggregator.model import Profile
-from aggregator.threads.similarity import dot_product
 
 MIN_STORIES = 10  # with fewer, chance splits a single event
 MIN_STORIES_PER_EVENT = 3  # fewer are outliers

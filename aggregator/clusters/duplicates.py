@@ -10,7 +10,7 @@ from typing import Self
 from zlib import crc32
 
 from aggregator.model import CopyKind
-from aggregator.text import printable
+from aggregator.utils import printable
 
 LONG_SHINGLE_WORDS = 8  # two writers rarely share so many words in a row
 SHORT_SHINGLE_WORDS = 3  # these survive editing, but texts from one template share them too

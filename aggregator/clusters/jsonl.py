@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from typing import Any, BinaryIO
 
 from aggregator.clusters.assigner import assign_events
-from aggregator.clusters.profile import profile
+from aggregator.clusters.profiles import profile
 from aggregator.clusters.window import ClusterInput
 from aggregator.errors import BadInput
 from aggregator.people import Tagger
 from aggregator.people.spelling.language import detect_language
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 
 
 def assign_lines(file: BinaryIO, tagger: Tagger) -> Iterator[str]:

@@ -5,14 +5,14 @@ from functools import cached_property
 
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
 from aggregator.clusters.lead import LEAD_CHARS, lead_of
-from aggregator.clusters.profile import MAX_TEXT_CHARS
+from aggregator.clusters.openings import skip_front_matter
+from aggregator.clusters.profiles import MAX_TEXT_CHARS
 from aggregator.clusters.words import all_stems, is_negated, stems
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import HEADLINE
-from aggregator.text.openings import skip_front_matter
-from aggregator.text.printable import comparison_key
-from aggregator.text.sentences import split_sentences
+from aggregator.utils.printable import comparison_key
+from aggregator.utils.sentences import split_sentences
 
 TOP_CHARS = LEAD_CHARS
 CAPTION_CHARS = 450  # room for a caption and the opening below it

@@ -6,7 +6,7 @@ from difflib import get_close_matches
 from functools import cache
 from typing import Any
 
-from aggregator.environment import PREFIX
+from aggregator.config.environment import PREFIX
 from aggregator.errors import BadSetting
 
 log = logging.getLogger(__name__)

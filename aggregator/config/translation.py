@@ -1,4 +1,4 @@
-"""Translates our own words and dates, with the gettext catalogues in `aggregator/locale/`.
+"""Translates our own words and dates, with the gettext catalogues in `aggregator/config/locale/`.
 
 All text is English, except within `use_language`. Use that only to display something, so that no translation is stored.
 The results are plain text, which a template escapes like any other value. Babel is slow to import, and English doesn't

@@ -6,14 +6,14 @@ Both take `denials`, which are further stories of the event that may deny the ch
 from collections.abc import Sequence
 
 from aggregator.attribution.outlet_names import outlet_name
-from aggregator.clusters.denials import denies
 from aggregator.digest.edition import BriefEvent, StoryLink
 from aggregator.digest.leads import choose_lead
 from aggregator.digest.quotes import choose_quote
 from aggregator.digest.sections import display_title
 from aggregator.model import Story
-from aggregator.ranking.describe import main_thread
-from aggregator.ranking.reader import subjects_of
+from aggregator.search.coverage.denials import denies
+from aggregator.search.ranking.describe import main_thread
+from aggregator.search.ranking.reader import subjects_of
 
 
 def build_brief(id: str, stories: Sequence[Story], denials: Sequence[Story], language: str) -> BriefEvent:

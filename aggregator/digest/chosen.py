@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Self
 
+from aggregator.index.query.nodes import Exact, ExactField, Node, any_of
+from aggregator.index.query.unknown_names import match_name_as_printed
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.people.spelling.fold import fold_story_text, key
 from aggregator.people.unlisted import tag_printed_name, unlisted_id
-from aggregator.query.nodes import Exact, ExactField, Node, any_of
-from aggregator.query.unknown_names import match_name_as_printed
-from aggregator.ranking.people import headline_describes, headline_names
 from aggregator.revisions.corrections import without_corrections
+from aggregator.search.ranking.people import headline_describes, headline_names
 
 NAME_ONLY = "name"  # a role; we put no name above such a story
 

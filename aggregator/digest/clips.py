@@ -19,12 +19,12 @@ from aggregator.digest.suitability import is_rumour
 from aggregator.index.base import Index
 from aggregator.index.settling import without_held
 from aggregator.model import Story
-from aggregator.ranking.developments import is_denial
-from aggregator.ranking.events import group_by_event
-from aggregator.ranking.reader import ReaderProfile
-from aggregator.ranking.reversals import takes_back
-from aggregator.ranking.weight import is_major_news
 from aggregator.search.appearances import naming_sentence
+from aggregator.search.ranking.developments import is_denial
+from aggregator.search.ranking.events import group_by_event
+from aggregator.search.ranking.reader import ReaderProfile
+from aggregator.search.ranking.reversals import takes_back
+from aggregator.search.ranking.weight import is_major_news
 
 LINES_PER_DAY = 12  # for each person, unless DIGEST_EVENTS was raised
 

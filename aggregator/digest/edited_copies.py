@@ -6,7 +6,7 @@ from itertools import count
 from pathlib import Path
 
 from aggregator.digest.file_sources import FileSource, save_source, source_path
-from aggregator.text.files import open_replacement, report_write_errors
+from aggregator.utils.files import open_replacement, report_write_errors
 
 
 def save_edited_copy(digest_dir: Path, path: Path, source: FileSource) -> Path:

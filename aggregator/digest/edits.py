@@ -8,8 +8,8 @@ from typing import Any
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.model import from_dict, to_dict
-from aggregator.store.entries import StoreEntry, update_entry
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
+from aggregator.utils.store.entries import StoreEntry, update_entry
 
 KIND = "draft"  # of the entries in the key-value store, one for each edited day
 MAX_NOTE_CHARS = 500

@@ -22,7 +22,7 @@ from aggregator.digest.parts import (
     join_names,
     lead_of,
 )
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 PersonEntry = tuple[RosterLine, DigestEntry]  # a person with one of their entries
 EntriesByEvent = Mapping[str, Sequence[PersonEntry]]

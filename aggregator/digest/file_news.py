@@ -13,8 +13,8 @@ from aggregator.digest.render import render
 from aggregator.index.base import Index
 from aggregator.index.takedowns import normalise_url, url_spellings
 from aggregator.model import Story
-from aggregator.text.printable import comparison_key, sanitize
-from aggregator.text.urls import story_id
+from aggregator.utils.printable import comparison_key, sanitize
+from aggregator.utils.urls import story_id
 
 _LISTS_OF_NEWS = ("events", "also", "watched", "since_midnight", "changes", "sections", "mentions")  # of an edition
 

@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 from aggregator.digest.edition import Edition
 from aggregator.digest.selection import HISTORY, PROMOTION
 from aggregator.index.base import Index, Search
-from aggregator.query.nodes import Between, Node, Not, all_of
-from aggregator.ranking.events import NOT_WITHDRAWN
+from aggregator.index.query.nodes import Between, Node, Not, all_of
+from aggregator.search.ranking.events import NOT_WITHDRAWN
 
 
 def has_history(index: Index, query: Node) -> bool:

@@ -8,7 +8,7 @@ from aggregator.digest.edition import DigestEvent
 from aggregator.digest.quotes import summarise_event
 from aggregator.digest.selection import DayStories
 from aggregator.model import Story
-from aggregator.ranking.events import WeightedEvent, group_by_event
+from aggregator.search.ranking.events import WeightedEvent, group_by_event
 
 # How close a story is to the chosen people. Less is closer.
 IN_HEADLINE, IN_TEXT, IN_PASSING = range(3)

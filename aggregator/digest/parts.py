@@ -7,7 +7,7 @@ from typing import Literal
 from aggregator.config.translation import with_colon
 from aggregator.digest.edition import BriefEvent, Clip, DigestEntry, DigestEvent, ItemUpdate, updates_of
 from aggregator.digest.later_headlines import LaterHeadline
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 News = DigestEvent | BriefEvent
 # "events" has the main events and no heading. "section" is "More about" somebody, and "not_shown" has only a note.

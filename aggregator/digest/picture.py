@@ -2,26 +2,11 @@
 
 import asyncio
 
-from aggregator.config import Config
 from aggregator.digest.edition import Edition
 from aggregator.fetch.pictures import PictureCache, sniff_media_type
 
 MAIL_TYPES = ("image/jpeg", "image/png")  # which all mail clients display
 MAX_PICTURE_BYTES = 1 << 20  # typical sharing images have 50 to 500 KB
-
-
-def open_picture_cache(config: Config) -> PictureCache:
-    """Return the project's picture cache, which is next to the archive."""
-    return PictureCache(
-        config.pictures_dir,
-        config.contact,
-        config.allowed_private_hosts,
-        delay_s=config.download_delay,
-        longest_delay_s=config.crawl_delay_max_s,
-        obeys_robots=config.robotstxt_obey,
-        proxy=config.proxy,
-        robots_agent=config.robotstxt_user_agent,
-    )
 
 
 def fetch_lead_picture(edition: Edition, cache: PictureCache) -> bytes:

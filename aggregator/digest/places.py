@@ -15,8 +15,8 @@ from aggregator.digest.roster import has_words, list_headlines
 from aggregator.digest.selection import DayStories
 from aggregator.digest.suitability import keep_suitable
 from aggregator.index.base import Index
-from aggregator.ranking.events import WeightedEvent
-from aggregator.ranking.reader import ReaderProfile, main_language
+from aggregator.search.ranking.events import WeightedEvent
+from aggregator.search.ranking.reader import ReaderProfile, main_language
 
 
 def add_places(

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from aggregator.attribution.outlet_names import outlet_name
-from aggregator.clusters.citations import choose_citation
-from aggregator.clusters.shown_labels import show_label
 from aggregator.config.translation import gettext, in_quotes, with_colon
 from aggregator.model import EVIDENCE_HEADINGS, Citation, Evidence, EvidenceLabel, Story
-from aggregator.ranking.summary import choose_summary
-from aggregator.text.printable import comparison_key
+from aggregator.search.coverage.citations import choose_citation
+from aggregator.search.coverage.shown_labels import show_label
+from aggregator.search.ranking.summary import choose_summary
+from aggregator.utils.printable import comparison_key
 
 MAX_SENTENCE_CHARS = 1_000  # a longer sentence is left out with its label, because cutting it could change its meaning
 MAX_OUTLET_CHARS = 300

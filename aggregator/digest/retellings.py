@@ -11,9 +11,9 @@ from aggregator.attribution.outlet_names import outlet_name
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.spelling.fold import key
-from aggregator.ranking.developments import is_denial, is_reversal
-from aggregator.ranking.headline import topic_words
-from aggregator.text.printable import comparison_key
+from aggregator.search.ranking.developments import is_denial, is_reversal
+from aggregator.search.ranking.headline import topic_words
+from aggregator.utils.printable import comparison_key
 
 
 def group_retellings(stories: Iterable[Story], essential_ids: Collection[str], zone: ZoneInfo) -> list[list[Story]]:

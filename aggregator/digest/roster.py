@@ -11,7 +11,7 @@ from aggregator.digest.edition import DigestEntry, Edition, RosterLine
 from aggregator.digest.sections import build_entry, display_title
 from aggregator.digest.selection import period_query
 from aggregator.index.base import Index, Search
-from aggregator.query.nodes import Node, all_of
+from aggregator.index.query.nodes import Node, all_of
 from aggregator.search.appearances import naming_sentence
 from aggregator.search.sites import add_stored_publishers
 

@@ -10,8 +10,8 @@ from aggregator.digest.excerpt import excerpt
 from aggregator.digest.selection import DayStories
 from aggregator.digest.unlisted_people import tag_printed_people
 from aggregator.model import HEADLINE, Story, TaggedPerson
-from aggregator.ranking.people import headline_describes, headline_names
-from aggregator.ranking.summary import choose_summary
+from aggregator.search.ranking.people import headline_describes, headline_names
+from aggregator.search.ranking.summary import choose_summary
 
 StoriesByPerson = Sequence[tuple[str, list[Story]]]  # pairs of a person's id and the stories that name them
 

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from aggregator.digest.unlisted_people import tag_printed_people
 from aggregator.model import Story
-from aggregator.ranking.events import WeightedEvent
-from aggregator.ranking.people import headline_describes, keep_naming
-from aggregator.ranking.reader import ReaderProfile, is_foreign
+from aggregator.search.ranking.events import WeightedEvent
+from aggregator.search.ranking.people import headline_describes, keep_naming
+from aggregator.search.ranking.reader import ReaderProfile, is_foreign
 
 
 def keep_suitable(

@@ -21,8 +21,8 @@ from aggregator.digest.edition import (
 )
 from aggregator.digest.quotes import CreditedQuote
 from aggregator.digest.unread_outlets import describe_unread_outlets
-from aggregator.text.printable import sanitize
-from aggregator.text.spreadsheet import escape_formula
+from aggregator.utils.printable import sanitize
+from aggregator.utils.spreadsheet import escape_formula
 
 COLUMNS = (
     "day", "part", "title", "url", "outlet", "published", "people", "summary", "summary_outlet", "summary_url",

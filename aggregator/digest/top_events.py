@@ -6,10 +6,10 @@ from math import ceil
 from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest.selection import NEWS, TopEvents, period_query
 from aggregator.index.base import MAX_BUCKETS, Index
-from aggregator.query.nodes import Exact, all_of, any_of
-from aggregator.ranking.candidates import DAY_BUDGET, ReadingBudget, choose_candidates, estimate_weights
-from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile
-from aggregator.text.days import Clock
+from aggregator.index.query.nodes import Exact, all_of, any_of
+from aggregator.search.ranking.candidates import DAY_BUDGET, ReadingBudget, choose_candidates, estimate_weights
+from aggregator.search.ranking.reader import DEFAULT_READER, ReaderProfile
+from aggregator.utils.days import Clock
 
 MAX_FOLLOWED_CANDIDATES = 30
 

@@ -10,9 +10,9 @@ from aggregator.digest.edition import Comeback, NewName, Trend
 from aggregator.digest.sections import StoriesByPerson, count_about, names_by_id, person_name
 from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index, Search
+from aggregator.index.query.analysis import normalize_name
+from aggregator.index.query.nodes import And, Between, Exact, any_of
 from aggregator.model import Story
-from aggregator.query.analysis import normalize_name
-from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.search.analytics.newcomers import MIN_OUTLETS, MIN_STORIES
 from aggregator.search.analytics.trending import find_trending
 

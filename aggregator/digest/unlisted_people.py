@@ -4,12 +4,12 @@ from collections.abc import Collection
 from urllib.parse import quote, unquote
 
 from aggregator.digest.chosen import ChosenPerson
+from aggregator.index.query.analysis import normalize_name
+from aggregator.index.query.nodes import Exact, Node, any_of
+from aggregator.index.query.unknown_names import match_name_as_printed
 from aggregator.model import Story
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.unlisted import tag_printed_name
-from aggregator.query.analysis import normalize_name
-from aggregator.query.nodes import Exact, Node, any_of
-from aggregator.query.unknown_names import match_name_as_printed
 from aggregator.search.korean_names import list_other_spellings
 
 _PREFIX = "printed:"  # no id of the gazetteer has a colon

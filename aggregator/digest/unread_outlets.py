@@ -8,8 +8,8 @@ from aggregator.digest.edition import Edition
 from aggregator.digest.parts import join_names
 from aggregator.index.base import Index
 from aggregator.index.poll_history import PollHistory, load_poll_histories
+from aggregator.index.query.nodes import And, Exact, Node, Not, Or
 from aggregator.index.takedowns import load_taken_down_sites
-from aggregator.query.nodes import And, Exact, Node, Not, Or
 from aggregator.search.sites import find_declared_name, load_site_names
 
 MAX_NAMES = 3  # the other outlets are counted

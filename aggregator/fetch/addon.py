@@ -87,7 +87,7 @@ MIDDLEWARES: dict[str, int | None] = {
 }
 BROWSER_MIDDLEWARE = {"aggregator.fetch.browser.render.Render": 540}  # a response comes here after any retries
 BROWSER_PAGES = 2  # rendered at once for each site
-EXPORT_WARNING = "aggregator.spiders.support.export_warning.ExportWarning"
+EXPORT_WARNING = "aggregator.crawl.pages.export_warning.ExportWarning"
 TERMINAL_SUMMARY = "aggregator.cli.terminal.scrapy_summary.ScrapySummary"
 SPIDER_LOADER = "aggregator.spiders.loader.LenientSpiderLoader"
 

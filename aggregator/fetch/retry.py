@@ -13,7 +13,7 @@ from scrapy.http import Request, Response
 from aggregator.errors import BLOCKED_STATUSES
 from aggregator.fetch.addon import get_addon, get_throttles
 from aggregator.fetch.throttle import HostThrottle
-from aggregator.text.http_headers import retry_after_s
+from aggregator.utils.http_headers import retry_after_s
 
 BUSY_STATUSES = (429, 503)
 CONDITIONAL_HEADERS = ("If-None-Match", "If-Modified-Since")

@@ -16,7 +16,7 @@ from aggregator.fetch.identity import robots_agent_outside_crawls
 from aggregator.fetch.plain_client import PlainClient
 from aggregator.fetch.reasons import SUCCESS
 from aggregator.fetch.robots import RobotsRules
-from aggregator.text.suffixes import registered_domain
+from aggregator.utils.suffixes import registered_domain
 
 log = logging.getLogger(__name__)
 CONCURRENT_HOSTS = 32

@@ -11,7 +11,7 @@ from aggregator.config import Config
 from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.identity import user_agent
 from aggregator.fetch.transfer.sessions import choose_connection, parse_proxy
-from aggregator.text.http_headers import retry_after_s
+from aggregator.utils.http_headers import retry_after_s
 
 TIMEOUT_S = 60.0
 MAX_BYTES = 64 << 20

@@ -12,7 +12,7 @@ from typing import Literal
 
 from aggregator.happenings.features import extract_features
 from aggregator.happenings.grammar import Headline
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 WEIGHTS_FILE = Path(__file__).parent / "data" / "weights.txt"
 CLASSIFIED_KINDS = ("death", "arrest", "lawsuit", "split", "law", "engaged", "married", "pregnant", "birth", "health")

@@ -8,7 +8,7 @@ from functools import lru_cache, partial
 from aggregator.happenings.kinds import BROADER, HAPPENINGS
 from aggregator.happenings.patterns import language_pattern, list_languages, section_pattern
 from aggregator.model import Story
-from aggregator.text.wordlists import load_dictionary
+from aggregator.utils.wordlists import load_dictionary
 
 MAX_TITLE_CHARS = 300
 CLEAR_RATIO = 2  # between the words of two languages, from which a headline with both is plainly in one

@@ -4,7 +4,7 @@ import re
 from functools import cache, lru_cache
 from pathlib import Path
 
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 _DATA_FOLDER = Path(__file__).parent / "data"
 _REFERENCE = re.compile(r"\{([a-z][a-z ]*)\}")

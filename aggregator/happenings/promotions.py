@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from aggregator.happenings.detect import detect_in_language
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Promotion, Story
-from aggregator.revisions.sections import is_section_borrowed
+from aggregator.revisions.borrowed_sections import is_section_borrowed
 
 MAX_LABEL_CHARS = 80
 MAX_TITLE_CHARS = 300

@@ -8,19 +8,19 @@ from functools import partial
 from itertools import islice
 from typing import Protocol, TypeVar
 
-from aggregator.dedupe.clusterer import CACHE_MARKER
+from aggregator.clusters.dedupe.clusterer import CACHE_MARKER
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.base import Index
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.visibility import ALL_STORED, including_hidden
 from aggregator.index.rejections import RejectedStory, StoryWriter, write_accepted
 from aggregator.index.takedowns import KIND as TAKEDOWN_KIND
 from aggregator.index.takedowns import TakedownCache, load_takedowns
 from aggregator.model import PageRecord, Story
-from aggregator.query.nodes import Exact
-from aggregator.query.visibility import ALL_STORED, including_hidden
 from aggregator.revisions.corrections import join_corrections
-from aggregator.store.entries import KeyValueStore
-from aggregator.store.lease import KIND as LEASE_KIND
-from aggregator.store.lease import SCHEDULER_KIND
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.lease import KIND as LEASE_KIND
+from aggregator.utils.store.lease import SCHEDULER_KIND
 
 BATCH_SIZE = 500
 WRITER_THREADS = 2  # one prepares a batch while the server processes the other's

@@ -8,11 +8,11 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 
-from aggregator.dedupe.assignments import MANUAL_PREFIX
+from aggregator.clusters.dedupe.assignments import MANUAL_PREFIX
 from aggregator.index.base import Index
 from aggregator.model import Correction, Story, from_dict, to_dict
 from aggregator.revisions.corrections import with_corrections
-from aggregator.store.entries import StoreEntry, update_entry
+from aggregator.utils.store.entries import StoreEntry, update_entry
 
 KIND = "correction"  # of the entries in the key-value store, which are under the id of the story
 

@@ -5,9 +5,9 @@ Crawls take the pages in the page log for indexed, so only a replay of the archi
 
 from datetime import datetime
 
-from aggregator.dedupe.change_log import clear_changes
+from aggregator.clusters.dedupe.window_log import clear_changes
 from aggregator.index.problem import IndexProblem
-from aggregator.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.entries import KeyValueStore, update_entry
 
 LOSS_ENTRY = ("lost", "stories")  # kind and key
 LOSS_ADVICE = "run `aggregator replay --all` to restore the stories that the archive has"

@@ -6,7 +6,7 @@ Both backends do this to every story that they read (see `upgrade_stored_story`)
 from dataclasses import replace
 
 from aggregator.model import Story
-from aggregator.text.outlet_names import is_copyright_notice
+from aggregator.reading.declared_publisher import is_copyright_notice
 
 
 def without_copyright_notice(story: Story) -> Story:

@@ -9,7 +9,7 @@ from aggregator.config.permissions import PRIVATE_FOLDER_MODE, close_to_others, 
 from aggregator.errors import BadSetting
 from aggregator.index.base import Index
 from aggregator.index.embedded.index import EmbeddedIndex
-from aggregator.text.files import make_folder
+from aggregator.utils.files import make_folder
 
 if TYPE_CHECKING:
     from aggregator.config import Config

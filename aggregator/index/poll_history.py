@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from aggregator.model import from_dict
-from aggregator.store.entries import KeyValueStore, read_entries
+from aggregator.utils.store.entries import KeyValueStore, read_entries
 
 DISCOVERY_KIND = "sources"  # of the entries in the key-value store in which crawls keep their `DiscoveryState`
 

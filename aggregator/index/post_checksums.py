@@ -9,8 +9,8 @@ from hashlib import sha256
 
 from aggregator.model import Story
 from aggregator.revisions.merge import all_revisions
-from aggregator.text.printable import comparison_key
-from aggregator.text.url_paths import page_slug
+from aggregator.utils.printable import comparison_key
+from aggregator.utils.url_paths import page_slug
 
 _INDEX_FILE = re.compile(r"/index\.\w+$")
 

@@ -10,10 +10,10 @@ from datetime import datetime
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
+from aggregator.index.query.nodes import Exact, Node, Phrase, any_of
+from aggregator.index.query.visibility import ALL_STORED, including_hidden
 from aggregator.model import from_dict, to_dict
-from aggregator.query.nodes import Exact, Node, Phrase, any_of
-from aggregator.query.visibility import ALL_STORED, including_hidden
-from aggregator.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 from aggregator.version import __version__
 
 KIND = "retag"

@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import UTC, datetime, timedelta
 
 from aggregator.model import Story
-from aggregator.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 
 HELD_ENTRY = ("held", "stories")  # kind and key; the value has the end of each hold by story id, as a Unix time
 MAX_HOLD = timedelta(hours=6)  # in case the crawl is killed, and no later one finishes its work

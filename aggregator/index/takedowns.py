@@ -10,8 +10,8 @@ from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.index.post_checksums import edition_checksums, post_checksums
 from aggregator.model import Page, Story, from_dict, to_dict
-from aggregator.store.entries import KeyValueStore, StoreEntry, read_entries, update_entry
-from aggregator.text.urls import BadUrl, canonical, story_id
+from aggregator.utils.store.entries import KeyValueStore, StoreEntry, read_entries, update_entry
+from aggregator.utils.urls import BadUrl, canonical, story_id
 
 KIND = "forgotten"  # of the entries in the key-value store
 REFRESH_S = 30.0  # how often a running crawl reloads the takedowns

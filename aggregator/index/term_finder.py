@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from functools import lru_cache
 from itertools import islice
 
-from aggregator.query.analysis import TextTerm, match_tokens
+from aggregator.index.query.analysis import TextTerm, match_tokens
 
 _MIN_CHARS_PER_CHUNK = 25  # if more of a text may match, as in another script, it is faster to analyse all of it
 _ASCII_START = re.compile("[a-z0-9]*")

@@ -3,13 +3,13 @@
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 
-from aggregator.dedupe.clusterer import hold_lease
+from aggregator.clusters.dedupe.clusterer import hold_lease
+from aggregator.clusters.threads.grouper import new_thread_id
+from aggregator.clusters.threads.records import PIN_KIND, current_thread_id, forget_merge, record_merge, record_pin
 from aggregator.errors import BadInput
 from aggregator.index.base import Index, Search
-from aggregator.query.nodes import Exact
-from aggregator.query.visibility import including_hidden
-from aggregator.threads.grouper import new_thread_id
-from aggregator.threads.records import PIN_KIND, current_thread_id, forget_merge, record_merge, record_pin
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.visibility import including_hidden
 
 NEW = "new"  # instead of the id of a thread
 

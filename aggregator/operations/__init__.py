@@ -1,1 +1,1 @@
-"""Operating the aggregator: crawl statistics, site health, metrics, backups, takedowns and retention."""
+"""Looks after an installation: its sites, jobs, health, backups, imports, corrections and takedowns."""

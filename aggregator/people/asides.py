@@ -4,10 +4,10 @@ import re
 from collections.abc import Container, Iterable, Iterator
 from dataclasses import dataclass
 
+from aggregator.people.boilerplate import END_OF_STORY, TEASER_LINK
 from aggregator.people.name_lists import find_list_lines
 from aggregator.people.spelling.fold import fold_story_text
 from aggregator.people.spelling.language import Rules
-from aggregator.text.boilerplate import END_OF_STORY, TEASER_LINK
 
 MAX_ASIDE_LINE_CHARS = 500
 MAX_TEASER_WORDS = 40  # a longer line is a paragraph, however it starts

@@ -6,7 +6,7 @@ from typing import Any
 
 from aggregator.errors import BadInput
 from aggregator.people.tagger import Tagger
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 
 _FORMAT_HINT = "Each line must be a JSON object with id, title and text."
 

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 WORDS_DIR = Path(__file__).parent / "data" / "words"
 # The languages besides English that have word lists. If a text fits several equally well, the first of them is chosen.

@@ -3,10 +3,10 @@
 from datetime import datetime
 from pathlib import Path
 
-from aggregator.archive.lookup import find_pages
 from aggregator.model import Page, Story
+from aggregator.pipeline.archive.lookup import find_pages
 from aggregator.revisions.page_values import page_url
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 
 
 def find_story_page(archive_dir: Path, stored: Story, fetched: datetime) -> Page | None:

@@ -17,10 +17,10 @@ from typing import BinaryIO
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
+from aggregator.index.query.nodes import Node
 from aggregator.pipeline.export_changes import ChangeFormat, RecordChange, find_changes, format_changes
-from aggregator.query.nodes import Node
-from aggregator.text.files import make_folder, move_durably, open_replacement, report_write_errors, save
-from aggregator.text.part_files import delete_abandoned_parts
+from aggregator.utils.files import make_folder, move_durably, open_replacement, report_write_errors, save
+from aggregator.utils.part_files import delete_abandoned_parts
 
 STATE_FILE = ".state"  # in the format of gzip, whose checksum shows any damage
 LOCK_FILE = ".lock"  # it names the last file, which shows a lost state even after a loader has deleted the files

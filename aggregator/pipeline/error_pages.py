@@ -8,11 +8,11 @@ from urllib.parse import unquote, urlsplit
 from aggregator.drops import Consent, Drop, Gone, SoftError
 from aggregator.errors import BLOCKED_STATUSES
 from aggregator.model import HEADLINE, Page, Story
-from aggregator.pipeline.identity import has_fetch
+from aggregator.pipeline.posts.same_post import has_fetch
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
 from aggregator.revisions.page_values import last_fetch
 from aggregator.revisions.removal import GONE_STATUSES
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 
 MIN_STORY_BYTES = 500
 DECLARED_DATE_CONFIDENCE = 0.7  # only a date that the page itself declares has a higher confidence

@@ -14,11 +14,11 @@ from typing import Literal
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.lost_stories import find_loss
+from aggregator.index.query.nodes import Node
 from aggregator.model import Story
 from aggregator.pipeline import exports
-from aggregator.query.nodes import Node
-from aggregator.text import jsonlines
-from aggregator.text.spreadsheet import escape_formula, format_csv_row
+from aggregator.utils import jsonlines
+from aggregator.utils.spreadsheet import escape_formula, format_csv_row
 
 ChangeFormat = Literal["jsonl", "csv"]
 COLUMNS = ("deleted", *exports.EXPORT_FIELDS, "custom")  # `deleted` is first, because new fields go at the end

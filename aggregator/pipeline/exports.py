@@ -8,12 +8,12 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
+from aggregator.index.query.keywords import PLAIN_FIELDS
 from aggregator.model import Story, to_dict
-from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.reading.dates import utc_offset
 from aggregator.revisions.marks import story_marks
-from aggregator.text import jsonlines
-from aggregator.text.spreadsheet import escape_formula, format_csv_row
+from aggregator.utils import jsonlines
+from aggregator.utils.spreadsheet import escape_formula, format_csv_row
 
 # New fields go at the end: programs read CSV columns by position.
 READ_FIELDS = tuple(dict.fromkeys((

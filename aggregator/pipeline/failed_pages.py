@@ -4,8 +4,8 @@ import logging
 from pathlib import Path
 from threading import Lock
 
-from aggregator.archive.runs import QUARANTINE, ArchiveWriter
 from aggregator.model import Page
+from aggregator.pipeline.archive.runs import QUARANTINE, ArchiveWriter
 
 log = logging.getLogger(__name__)
 

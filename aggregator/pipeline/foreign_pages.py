@@ -8,7 +8,7 @@ from typing import Any
 from aggregator.fetch.failures import FetchError
 from aggregator.fetch.transfer.decompress import inflate
 from aggregator.model import Page
-from aggregator.text.urls import find_domain
+from aggregator.utils.urls import find_domain
 
 
 class SiteFinder:

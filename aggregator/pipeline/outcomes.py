@@ -3,9 +3,9 @@
 from aggregator.drops import Consent, Drop, EmptyPage, NoText
 from aggregator.errors import NOT_REQUESTED
 from aggregator.model import HEADLINE, Page, Story
-from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline.error_pages import is_error
 from aggregator.pipeline.script_pages import needs_javascript
+from aggregator.pipeline.stats.counts import CrawlCounts
 
 
 def classify_outcome(extracted: Story, stored: Story) -> str:

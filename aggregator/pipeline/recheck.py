@@ -6,7 +6,7 @@ from datetime import UTC, datetime, time, timedelta
 
 from aggregator.drops import TakedownRequested
 from aggregator.model import PageRecord
-from aggregator.text.pauses import growing_pause
+from aggregator.utils.pauses import growing_pause
 
 RECHECK_AGES_H = (1.0, 6.0, 24.0, 72.0)  # hours after publication; most corrections are made on the first day
 MAX_FAILURES = 6  # a page is dead after so many in a row; with the pauses below, they take 5 hours

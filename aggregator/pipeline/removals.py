@@ -10,7 +10,7 @@ from aggregator.drops import Drop, Gone, LoginWall, NotFound, SoftError, TakenDo
 from aggregator.index import Index
 from aggregator.model import Absence, Page, PageRecord, Story
 from aggregator.revisions.removal import CONFIRMATION_DELAY, merge_absences, removal_time
-from aggregator.text.urls import canonical, story_id
+from aggregator.utils.urls import canonical, story_id
 
 log = logging.getLogger(__name__)
 ALWAYS_PLAUSIBLE = 5  # so many removals from one site in one run are never an outage: a series may be taken down

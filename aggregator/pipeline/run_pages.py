@@ -5,7 +5,6 @@ import logging
 from dataclasses import replace
 from typing import Protocol
 
-from aggregator.archive.runs import ArchiveWriter
 from aggregator.config import Config
 from aggregator.custom_fields import with_custom
 from aggregator.drops import Drop, Gone, SearchRefused, TakedownRequested
@@ -13,21 +12,22 @@ from aggregator.errors import AggregatorError, ArchiveFull
 from aggregator.fetch.content_signals import SEARCH
 from aggregator.index import Index
 from aggregator.model import Page, PageRecord, Rejection, Story
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.publisher_signals import PublisherSignals
-from aggregator.operations.takedown.gate import TakedownGate
+from aggregator.pipeline.archive.runs import ArchiveWriter
 from aggregator.pipeline.batch import Batch
 from aggregator.pipeline.edit_check import EditChecker
 from aggregator.pipeline.error_pages import is_brief_with_error, is_error, reject_consent_teaser, reject_error_notice
 from aggregator.pipeline.failed_pages import FailedPages
-from aggregator.pipeline.identity import has_fetch
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.moved_takedowns import MovedTakedowns
 from aggregator.pipeline.outcomes import classify_outcome, count_dropped, count_indexed
 from aggregator.pipeline.page_log import PageLogWriter, describe_drop, describe_quarantine
+from aggregator.pipeline.posts.moved_takedowns import MovedTakedowns
+from aggregator.pipeline.posts.same_post import has_fetch
+from aggregator.pipeline.posts.story_ids import StoryExists
+from aggregator.pipeline.publisher_signals import PublisherSignals
 from aggregator.pipeline.removals import RemovalTracker, detect_absence
 from aggregator.pipeline.reuse import AnalysedStory
-from aggregator.pipeline.story_ids import StoryExists
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.takedowns.gate import TakedownGate
 from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.pipeline.writer import BatchedIndexWriter, clamp_future_date
 from aggregator.revisions.page_values import last_fetch, page_url, record_brief, record_extracted_date, record_origin

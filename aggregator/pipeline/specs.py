@@ -12,7 +12,7 @@ from aggregator.pipeline.spider_modules import load_working_spiders, scan_spider
 
 @dataclass(frozen=True, slots=True)
 class Spec:
-    """The class attributes of a spider. `aggregator.spiders.discovery.site.Site` describes them.
+    """The class attributes of a spider. `aggregator.crawl.discovery.site.Site` describes them.
 
     title: the first paragraph of its docstring, or its name. is_news: whether it is a `NewsSpider`.
     """

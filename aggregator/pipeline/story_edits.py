@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
+from aggregator.index.query.keywords import PLAIN_FIELDS
 from aggregator.model import Story, from_dict, to_dict
-from aggregator.query.keywords import PLAIN_FIELDS
-from aggregator.text.calendars import to_utc
+from aggregator.utils.calendars import to_utc
 
 TEXT_FIELDS: Final = frozenset({"title", "body", "extra_text", "language", "authors"})  # the input of the analysis
 EDITABLE_FIELDS: Final = TEXT_FIELDS | {

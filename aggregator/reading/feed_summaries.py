@@ -5,8 +5,8 @@ from html import unescape
 from urllib.parse import urlsplit
 
 from aggregator.reading.jsonld import plain_text
-from aggregator.text.printable import comparison_key
-from aggregator.text.urls import strip_trackers
+from aggregator.utils.printable import comparison_key
+from aggregator.utils.urls import strip_trackers
 
 MAX_FOOTER_CHARS = 1500  # with its markup
 _LAST_BLOCK = re.compile(r".*(<p[\s>]|<br|\n(?=\s*[^\s<]))", re.IGNORECASE | re.DOTALL)

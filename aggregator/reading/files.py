@@ -12,8 +12,8 @@ from aggregator.fetch.transfer.decompress import inflate
 from aggregator.model import Page
 from aggregator.reading.markup.paragraphs import text_to_html
 from aggregator.reading.mhtml import parse_mhtml
-from aggregator.text import encodings, jsonlines, urls
-from aggregator.text.files import GZIP_MAGIC
+from aggregator.utils import encodings, jsonlines, urls
+from aggregator.utils.files import GZIP_MAGIC
 
 _SAVED_FROM = re.compile(rb"<!-- saved from url=\(\d{4}\)([!-~]+) -->")  # browsers add it when they save a page
 

@@ -8,11 +8,11 @@ from typing import Any, cast
 from lxml import etree, html
 
 from aggregator.model import Media, MediaKind
-from aggregator.reading.markup.names import is_outside_story
+from aggregator.reading.markup.element_names import is_outside_story
 from aggregator.reading.page import Reading
 from aggregator.reading.structured import is_portrait_or_logo
 from aggregator.reading.surroundings import PageOutline, page_outline
-from aggregator.text.urls import join_url
+from aggregator.utils.urls import join_url
 
 MAX_MEDIA = 50
 MAX_CAPTION_CHARS, MAX_CREDIT_CHARS, MAX_URL_CHARS = 600, 200, 2000

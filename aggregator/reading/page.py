@@ -18,7 +18,7 @@ from aggregator.reading.markup import layout
 from aggregator.reading.markup.characters import repair_characters
 from aggregator.reading.markup.paragraphs import text_to_html
 from aggregator.reading.structured import json_ld_blocks, read_structured_data
-from aggregator.text.urls import BadUrl, canonical, is_story_like, site_of, story_id
+from aggregator.utils.urls import BadUrl, canonical, is_story_like, site_of, story_id
 
 T = TypeVar("T")
 

@@ -7,7 +7,7 @@ from itertools import islice
 from lxml import html
 
 from aggregator.reading.markup.blocks import short_text
-from aggregator.reading.markup.names import is_outside_story
+from aggregator.reading.markup.element_names import is_outside_story
 from aggregator.reading.page import Reading, cached_per_page
 from aggregator.reading.titles import find_headline
 

@@ -10,10 +10,10 @@ from urllib.parse import urlsplit
 from lxml import etree, html
 
 from aggregator.reading.markup.blocks import count_words, join_inline
-from aggregator.reading.markup.names import HEADINGS, is_outside_story
+from aggregator.reading.markup.element_names import HEADINGS, is_outside_story
 from aggregator.reading.page import Note, Reading, cached_per_page
 from aggregator.reading.structured import FieldCandidate
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 # Between the title and the names of section and site. A guillemet before a separator is a quotation mark.
 TITLE_SEPARATOR = re.compile(r"\s+(?:[|·•–—\-:]+|[»«]+(?!\s+[|·•–—\-:]))\s+|\s*[|｜]\s*|(?<=[\u3040-\u9fff])[-_]")

@@ -2,7 +2,7 @@
 
 The story keeps its URL, and the copy is checked again only if the story goes missing. The story moves to the new URL
 only if an archived response shows that the old one redirects or is gone, or if the new page has a correction, a
-retraction or news that the story has never had (`supersedes` in `pipeline/identity.py`).
+retraction or news that the story has never had (`supersedes` in `pipeline/posts/same_post.py`).
 """
 
 from dataclasses import replace

@@ -10,9 +10,9 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.people import Tagger
-from aggregator.text import jsonlines
-from aggregator.text.days import parse_iso_datetime
-from aggregator.text.jsonlines import Line
+from aggregator.utils import jsonlines
+from aggregator.utils.days import parse_iso_datetime
+from aggregator.utils.jsonlines import Line
 
 BATCH_SIZE = 500  # stories in one write
 

@@ -14,8 +14,8 @@ from rapidfuzz.distance import OSA
 
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
-from aggregator.query import states
-from aggregator.query.analysis import (
+from aggregator.index.query import states
+from aggregator.index.query.analysis import (
     MIN_FUZZY_CHARS,
     allowed_edits,
     fuzzy_matches,
@@ -24,8 +24,8 @@ from aggregator.query.analysis import (
     word_analyzer,
     words,
 )
-from aggregator.query.nodes import Between, Everything, Exact, Not, all_of
-from aggregator.store.entries import MAX_VALUE_BYTES, update_entry
+from aggregator.index.query.nodes import Between, Everything, Exact, Not, all_of
+from aggregator.utils.store.entries import MAX_VALUE_BYTES, update_entry
 
 log = logging.getLogger(__name__)
 KIND = "common-words"

@@ -6,15 +6,15 @@ from typing import cast
 
 from aggregator.errors import UnknownPerson
 from aggregator.index import Index
+from aggregator.index.query.keywords import KEYWORDS
+from aggregator.index.query.nodes import ExactField, Node, all_of
+from aggregator.index.query.site_addresses import PATH_NOTE, has_path
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.rosters import parse_reference
-from aggregator.query.keywords import KEYWORDS
-from aggregator.query.nodes import ExactField, Node, all_of
-from aggregator.query.site_addresses import PATH_NOTE, has_path
 from aggregator.search.lookup import build_filters, find_name, parse_time_range
 from aggregator.search.one_word import find_searched_name
 from aggregator.search.rosters import match_roster
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,10 +5,10 @@ from itertools import pairwise
 
 from rapidfuzz import fuzz, process
 
+from aggregator.index.query.analysis import fuzzy_matches
 from aggregator.people import english
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import load_vocabulary
-from aggregator.query.analysis import fuzzy_matches
 from aggregator.search.topics import find_topic
 
 # Similarities are from 0 to 100.

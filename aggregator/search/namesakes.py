@@ -5,11 +5,11 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from aggregator.index import Index
+from aggregator.index.query.nodes import Everything, Exact, any_of
 from aggregator.model import Person
 from aggregator.people import Gazetteer
-from aggregator.people.matching.spellings import get_spellings
+from aggregator.people.matching.name_tables import get_spellings
 from aggregator.people.spelling.fold import key
-from aggregator.query.nodes import Everything, Exact, any_of
 from aggregator.search.lookup import remove_possessive
 
 MAX_OTHERS = 3  # in a note

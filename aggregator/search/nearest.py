@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from typing import assert_never
 
 from aggregator.index import Index, IndexResponse, Search
-from aggregator.query.analysis import stems
-from aggregator.query.filter_kinds import get_filter_kind
-from aggregator.query.keywords import FilterKind
-from aggregator.query.nodes import (
+from aggregator.index.query.analysis import stems
+from aggregator.index.query.filter_kinds import get_filter_kind
+from aggregator.index.query.keywords import FilterKind
+from aggregator.index.query.nodes import (
     And,
     Best,
     Between,

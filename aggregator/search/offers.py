@@ -10,13 +10,13 @@ from datetime import UTC, datetime
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
+from aggregator.index.query.nodes import wanted_values
+from aggregator.index.query.unknown_names import describe_unknown_name
 from aggregator.model import Person
 from aggregator.people import Gazetteer
 from aggregator.people.facts import is_listed
-from aggregator.people.matching.spellings import get_spellings
+from aggregator.people.matching.name_tables import get_spellings
 from aggregator.people.spelling.fold import key
-from aggregator.query.nodes import wanted_values
-from aggregator.query.unknown_names import describe_unknown_name
 from aggregator.search.lookup import NEAREST
 from aggregator.search.namesakes import MAX_OTHERS, count_stories, list_people
 from aggregator.search.results import SearchResult

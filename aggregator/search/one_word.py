@@ -8,12 +8,12 @@ from dataclasses import dataclass
 
 from aggregator.errors import UnknownPerson
 from aggregator.index import Index
+from aggregator.index.query.fields import WordMeaning
+from aggregator.index.query.nodes import Constant, Exact, ExactField, Node, Phrase, all_of, any_of
+from aggregator.index.query.unknown_names import match_subject
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import FROM_USER, Entry
 from aggregator.people.spelling.fold import key
-from aggregator.query.fields import WordMeaning
-from aggregator.query.nodes import Constant, Exact, ExactField, Node, Phrase, all_of, any_of
-from aggregator.query.unknown_names import match_subject
 from aggregator.search.lookup import FoundName, find_name, remove_possessive, resolve_names
 from aggregator.search.namesakes import Namesakes, list_people, rank_namesakes
 from aggregator.search.typed_names import spell_out_tag, split_pair

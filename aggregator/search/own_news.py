@@ -4,8 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from aggregator.people import Gazetteer
-from aggregator.query.nodes import (
+from aggregator.index.query.nodes import (
     Constant,
     Exact,
     Node,
@@ -17,8 +16,9 @@ from aggregator.query.nodes import (
     has_scores,
     wanted_values,
 )
-from aggregator.query.unknown_names import is_full_name, match_subject
-from aggregator.search import ranking
+from aggregator.index.query.unknown_names import is_full_name, match_subject
+from aggregator.people import Gazetteer
+from aggregator.search import scoring as ranking
 from aggregator.search.meaning import Interpretation
 
 

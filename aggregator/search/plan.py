@@ -8,11 +8,11 @@ from functools import cache, partial
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import Exact, Node, all_of, wanted_values
-from aggregator.query.parser import MAX_QUERY_CHARS
-from aggregator.query.periods import find_period, is_long
-from aggregator.search.names import NameRecogniser
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import Exact, Node, all_of, wanted_values
+from aggregator.index.query.parser import MAX_QUERY_CHARS
+from aggregator.index.query.periods import find_period, is_long
+from aggregator.search.name_recognition import NameRecogniser
 from aggregator.search.parsing import TypedQuery, find_typed_phrase, parse_user_query
 from aggregator.search.results import SearchRequest
 from aggregator.search.times import split_time

@@ -5,16 +5,16 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from aggregator.index import Index, Search
+from aggregator.index.query.analysis import split_words
+from aggregator.index.query.nodes import Constant, Exact, Preferring, all_of, any_of
+from aggregator.index.query.printed_names import exclude_removed, match_in_headline
+from aggregator.index.query.unknown_names import is_full_name
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.people.spelling.fold import key
-from aggregator.query.analysis import split_words
-from aggregator.query.nodes import Constant, Exact, Preferring, all_of, any_of
-from aggregator.query.printed_names import exclude_removed, match_in_headline
-from aggregator.query.unknown_names import is_full_name
 from aggregator.search.name_words import is_ordinary
 from aggregator.search.titles import is_title_case
-from aggregator.text.wordlists import load_dictionary
+from aggregator.utils.wordlists import load_dictionary
 
 MIN_HEADLINES = 2  # a word that only one headline has may be a misprint
 MAX_READ_HEADLINES = 20

@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 
 from aggregator.happenings.kinds import HAPPENINGS
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 MAX_QUESTION_WORDS = 12
 _PHRASES_FILE = Path(__file__).parent / "data" / "questions.txt"

@@ -6,7 +6,7 @@ from typing import Literal, Self
 
 from aggregator.index import IndexResponse, Search
 from aggregator.index.base import ClusterBucket
-from aggregator.query.nodes import Everything, Node, wanted_values
+from aggregator.index.query.nodes import Everything, Node, wanted_values
 from aggregator.search.meaning import Interpretation
 from aggregator.search.nearest import NearMatches
 from aggregator.search.untagged import UntaggedHeadlines

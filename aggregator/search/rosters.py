@@ -4,12 +4,12 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Literal
 
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import InRoster
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import MAX_ROSTER_MEMBERS
 from aggregator.people.gazetteer.rosters import get_roster_name, list_members, list_tags, require_members
 from aggregator.people.spelling.fold import key
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import InRoster
 
 
 def with_rosters(lookup: Lookup, gazetteer: Callable[[], Gazetteer], *, allows_empty: bool = False) -> Lookup:

@@ -4,13 +4,13 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from itertools import pairwise
 
+from aggregator.index.query.analysis import normalize_word, split_words, stem
+from aggregator.index.query.nodes import And, Best, Constant, Node, Not, Or, Preferring, Weighted, Words, wanted_leaves
 from aggregator.people import Gazetteer
 from aggregator.people.matching.meanings import get_meanings
-from aggregator.query.analysis import normalize_word, split_words, stem
-from aggregator.query.nodes import And, Best, Constant, Node, Not, Or, Preferring, Weighted, Words, wanted_leaves
+from aggregator.search.name_recognition import NameRecogniser
 from aggregator.search.name_words import is_given_name, is_ordinary
-from aggregator.search.names import NameRecogniser
-from aggregator.text.wordlists import load_dictionary
+from aggregator.utils.wordlists import load_dictionary
 
 
 def keep_names_apart(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:

@@ -5,13 +5,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import islice
 
+from aggregator.clusters.threads.records import current_thread_id
 from aggregator.index.base import MAX_BUCKETS, Index, Search, ValueBucket
+from aggregator.index.query.nodes import Exact, Node, all_of, any_of
 from aggregator.model import Story, TaggedPerson, Thread
-from aggregator.query.nodes import Exact, Node, all_of, any_of
-from aggregator.ranking.formats import find_formats
-from aggregator.ranking.thread_titles import choose_title
-from aggregator.ranking.turning_points import RatedEvent, choose_turning_points
-from aggregator.threads.records import current_thread_id
+from aggregator.search.ranking.formats import find_formats
+from aggregator.search.ranking.thread_titles import choose_title
+from aggregator.search.ranking.turning_points import RatedEvent, choose_turning_points
 
 TITLE_CANDIDATES = 8  # the largest events
 MAX_LARGEST_EVENTS = 200  # these and the latest are listed; a larger thread is complete only in a search

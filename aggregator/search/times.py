@@ -7,16 +7,16 @@ from datetime import tzinfo
 from functools import cache
 from pathlib import Path
 
-from aggregator.query.analysis import normalize_name
-from aggregator.query.field_gaps import close_time_gaps
-from aggregator.query.fields import FIELDS_AND_ALIASES, Period
-from aggregator.query.nodes import Between, all_of, conditions
-from aggregator.query.normalize import QUOTES
-from aggregator.query.parser import ParsedQuery
+from aggregator.index.query.analysis import normalize_name
+from aggregator.index.query.field_gaps import close_time_gaps
+from aggregator.index.query.fields import FIELDS_AND_ALIASES, Period
+from aggregator.index.query.nodes import Between, all_of, conditions
+from aggregator.index.query.normalize import QUOTES
+from aggregator.index.query.parser import ParsedQuery
 from aggregator.search.instructions import asks_for_everything
-from aggregator.text.days import describe_ambiguity
-from aggregator.text.named_times import AFTER_PREPOSITION, ANYWHERE, IN_OPTION
-from aggregator.text.periods import is_time_expression
+from aggregator.utils.days import describe_ambiguity
+from aggregator.utils.named_times import AFTER_PREPOSITION, ANYWHERE, IN_OPTION
+from aggregator.utils.time_expressions import is_time_expression
 
 When = Callable[[str], Period | None]
 
@@ -68,7 +68,7 @@ def split_time(text: str, when: When | None, leniency: int = ANYWHERE) -> TimedQ
     """Split a query into the time that it names and the other words. None if it names no time.
 
     when: parses a time, as in Lookup.
-    leniency: which words count as a time without "in" or "since" before them; see `text.named_times`.
+    leniency: which words count as a time without "in" or "since" before them; see `utils.named_times`.
     """
     if when is None or text.lower().strip().endswith(_TITLES):
         return None

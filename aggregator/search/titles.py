@@ -7,11 +7,11 @@ from typing import Literal
 
 from aggregator.index import Index, Search
 from aggregator.index.highlight import END, START, highlight
+from aggregator.index.query.abbreviations import list_words_with_other_form
+from aggregator.index.query.analysis import stems, words
+from aggregator.index.query.nodes import Phrase
+from aggregator.index.query.spellings import MAX_PHRASE_WORDS
 from aggregator.model import Story
-from aggregator.query.abbreviations import list_words_with_other_form
-from aggregator.query.analysis import stems, words
-from aggregator.query.nodes import Phrase
-from aggregator.query.spellings import MAX_PHRASE_WORDS
 
 COMPARED_HEADLINES = 10  # the newest
 _MATCH = re.compile(rf"{START}[^{END}]*{END}(?:\W*?{START}[^{END}]*{END})*")

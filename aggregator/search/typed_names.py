@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from aggregator.people import Gazetteer
 from aggregator.people.matching.meanings import get_meanings
-from aggregator.people.matching.spellings import get_spellings
+from aggregator.people.matching.name_tables import get_spellings
 from aggregator.people.spelling.fold import key
 from aggregator.search.lookup import remove_possessive, resolve_names
 

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from functools import partial
 
 from aggregator.index import Index, Search
+from aggregator.index.query.nodes import And, Node, Not, Preferring, all_of, wanted_values
+from aggregator.index.query.printed_names import match_untagged
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import IN_STORY
 from aggregator.people.spelling.fold import key
-from aggregator.query.nodes import And, Node, Not, Preferring, all_of, wanted_values
-from aggregator.query.printed_names import match_untagged
 from aggregator.search.korean_names import list_other_spellings
 from aggregator.search.printed_names import is_plain_english
 

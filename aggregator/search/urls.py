@@ -3,11 +3,11 @@
 import re
 
 from aggregator.index import Index, Search
-from aggregator.query.nodes import Exact, any_of, match_ids
-from aggregator.query.parser import ParsedQuery
-from aggregator.query.site_addresses import shorten_site_addresses
+from aggregator.index.query.nodes import Exact, any_of, match_ids
+from aggregator.index.query.parser import ParsedQuery
+from aggregator.index.query.site_addresses import shorten_site_addresses
 from aggregator.search.sites import find_sites
-from aggregator.text.urls import BadUrl, canonical, story_id
+from aggregator.utils.urls import BadUrl, canonical, story_id
 
 _PUNCTUATION = " \t\r\n<>()[]\"'“”,;.!?"  # may surround a URL in a text or a mail
 _FULL_URL = re.compile(r"https?://[^\s/<>\"]+/[^\s<>\"]+", re.IGNORECASE)

@@ -7,15 +7,15 @@ from dataclasses import replace
 from rapidfuzz.distance import OSA
 
 from aggregator.index import Index, Search
+from aggregator.index.query.analysis import allowed_edits, fuzzy_matches, normalize_word, words
+from aggregator.index.query.nodes import Fuzzy, Node, Words, all_of, conditions
 from aggregator.people import Gazetteer
 from aggregator.people.matching.meanings import get_meanings
 from aggregator.people.spelling.fold import key
-from aggregator.query.analysis import allowed_edits, fuzzy_matches, normalize_word, words
-from aggregator.query.nodes import Fuzzy, Node, Words, all_of, conditions
 from aggregator.search.common_words import find_corrections
 from aggregator.search.meaning import Interpretation
 from aggregator.search.name_words import is_given_name, is_ordinary
-from aggregator.text.wordlists import load_dictionary
+from aggregator.utils.wordlists import load_dictionary
 
 SAMPLE_STORIES = 10  # the newest with a similar word
 

@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from aggregator.digest.edition import StoryLink
 from aggregator.digest.sections import display_title
 from aggregator.model import Story
-from aggregator.ranking.summary import choose_summary
+from aggregator.search.ranking.summary import choose_summary
 from aggregator.watch.bulletin import Alert
-from aggregator.watch.events import AnalysedEvent
+from aggregator.watch.event_loader import AnalysedEvent
 from aggregator.watch.facts import Fact, keys_to_store
 
 MAX_CORRECTIONS = 6  # in one alert. No limit cuts a retraction or a removal.

@@ -8,10 +8,10 @@ from itertools import islice
 
 from aggregator.index import Index
 from aggregator.index.base import MAX_BUCKETS
+from aggregator.index.query.nodes import Between, Node, all_of
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Node, all_of
-from aggregator.ranking.describe import choose_headline
-from aggregator.text.printable import sanitize
+from aggregator.search.ranking.describe import choose_headline
+from aggregator.utils.printable import sanitize
 from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.urgency import SPIKE, RatedStory, choose_urgent

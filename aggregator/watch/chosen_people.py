@@ -5,11 +5,8 @@ from dataclasses import replace
 from datetime import datetime
 
 from aggregator.digest.chosen import ChosenPerson, choose_listed, sort_chosen
-from aggregator.people import Gazetteer
-from aggregator.people.gazetteer.rosters import RosterMember, list_members
-from aggregator.people.spelling.fold import key
-from aggregator.query.filter_kinds import is_filter
-from aggregator.query.nodes import (
+from aggregator.index.query.filter_kinds import is_filter
+from aggregator.index.query.nodes import (
     And,
     Constant,
     Exact,
@@ -22,12 +19,15 @@ from aggregator.query.nodes import (
     conditions,
     wanted_values,
 )
-from aggregator.query.parser import ParsedQuery
-from aggregator.query.printed_names import is_removal
+from aggregator.index.query.parser import ParsedQuery
+from aggregator.index.query.printed_names import is_removal
+from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.rosters import RosterMember, list_members
+from aggregator.people.spelling.fold import key
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.lookup import resolve_names
+from aggregator.search.name_recognition import NameRecogniser
 from aggregator.search.name_words import is_ordinary
-from aggregator.search.names import NameRecogniser
 from aggregator.watch.queries import WatchQuery
 
 

@@ -3,8 +3,8 @@
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.index import Index
 from aggregator.search.lookup import build_describer
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 from aggregator.watch.queries import WatchQueryParser
 
 

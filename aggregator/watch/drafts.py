@@ -9,7 +9,7 @@ from aggregator.channels import Channel, Sender
 from aggregator.digest import Edition
 from aggregator.digest.edits import DigestEdits, current_events, update_edits
 from aggregator.errors import BadInput
-from aggregator.query.nodes import Everything
+from aggregator.index.query.nodes import Everything
 from aggregator.watch.digests import DigestOutcome, DigestService
 
 ONE_DAY = timedelta(days=1)

@@ -4,8 +4,8 @@ from datetime import datetime
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
+from aggregator.index.query.nodes import Between, Node, Not, all_of
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Node, Not, all_of
 from aggregator.watch.detection import MAX_DELAY
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.rewrites import news_time

@@ -16,8 +16,8 @@ from aggregator.digest.memory import ReportedIds, has_news
 from aggregator.digest.selection import LATE_DAYS
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.query.nodes import Node, Not, all_of, any_of
-from aggregator.text.days import Clock
+from aggregator.index.query.nodes import Node, Not, all_of, any_of
+from aggregator.utils.days import Clock
 from aggregator.watch.chosen_people import list_chosen
 from aggregator.watch.queries import WatchQuery, WatchQueryParser
 from aggregator.watch.store import list_earlier_versions

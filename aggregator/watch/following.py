@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from aggregator.query.nodes import Node, wanted_values
+from aggregator.index.query.nodes import Node, wanted_values
 
 
 def people_in_query(node: Node) -> Iterator[str]:

@@ -6,8 +6,7 @@ from dataclasses import replace
 from aggregator.happenings.detect import has_english_headline, headline_language, with_english_topics
 from aggregator.happenings.patterns import language_pattern
 from aggregator.index import Index
-from aggregator.model import Story
-from aggregator.query.nodes import (
+from aggregator.index.query.nodes import (
     And,
     Best,
     Constant,
@@ -22,8 +21,9 @@ from aggregator.query.nodes import (
     match_ids,
     wanted_values,
 )
-from aggregator.ranking.developments import is_denial
-from aggregator.ranking.grave_reversals import reports_survival
+from aggregator.model import Story
+from aggregator.search.ranking.developments import is_denial
+from aggregator.search.ranking.grave_reversals import reports_survival
 
 
 def choose_candidates(

@@ -6,11 +6,11 @@ from datetime import UTC, datetime
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
+from aggregator.index.query.nodes import Between, Exact, Node, all_of, any_of, wanted_values
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Exact, Node, all_of, any_of, wanted_values
-from aggregator.store.entries import update_entry
+from aggregator.utils.store.entries import update_entry
 from aggregator.watch.detection import MAX_DELAY
-from aggregator.watch.events import ALL_WATCHES, MUTED_KIND, EventLoader
+from aggregator.watch.event_loader import ALL_WATCHES, MUTED_KIND, EventLoader
 from aggregator.watch.facts import news_key
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.rewrites import news_time

@@ -3,13 +3,13 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from aggregator.index.query.analysis import stems
+from aggregator.index.query.nodes import And, Node, Not, Or, Phrase, Words
 from aggregator.people import Gazetteer, english
 from aggregator.people.matching.meanings import get_meanings
 from aggregator.people.spelling.fold import key
-from aggregator.query.analysis import stems
-from aggregator.query.nodes import And, Node, Not, Or, Phrase, Words
+from aggregator.search.name_recognition import CAST, NameMatch, NameRecogniser
 from aggregator.search.name_words import is_ordinary
-from aggregator.search.names import CAST, NameMatch, NameRecogniser
 
 
 def keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:

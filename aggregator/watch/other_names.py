@@ -3,9 +3,9 @@
 from collections.abc import Callable, Collection
 
 from aggregator.index import Index
+from aggregator.index.query.nodes import Node
+from aggregator.index.query.unknown_names import is_full_name, match_name_as_printed
 from aggregator.people import Gazetteer
-from aggregator.query.nodes import Node
-from aggregator.query.unknown_names import is_full_name, match_name_as_printed
 from aggregator.search.lookup import find_unlisted_name, match_listed_name, remove_possessive
 from aggregator.search.namesakes import offer_id
 

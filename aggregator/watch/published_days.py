@@ -12,8 +12,8 @@ from typing import Any
 from aggregator.digest import DigestStore, edits, memory
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
-from aggregator.store.entries import StoreEntry, update_entry
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
+from aggregator.utils.store.entries import StoreEntry, update_entry
 from aggregator.watch.digest_log import DigestLog
 
 ENTRY = ("published-digests", "general")  # the kind and key in the key-value store

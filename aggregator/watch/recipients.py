@@ -5,10 +5,10 @@ from dataclasses import replace
 
 from aggregator.channels import parse_channel
 from aggregator.channels.consent import MailConsent, set_answer
+from aggregator.digest.sending.recipients import find_recipient, set_first_day
 from aggregator.errors import UnknownWatch
 from aggregator.index import Index
 from aggregator.watch.digest_log import DigestLog
-from aggregator.watch.digest_recipients import find_recipient, set_first_day
 from aggregator.watch.digests import DigestService
 from aggregator.watch.drafts import open_days
 from aggregator.watch.store import list_watches, update_watch

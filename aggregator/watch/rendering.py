@@ -11,7 +11,7 @@ from aggregator.channels import ChatItem, Message
 from aggregator.channels.mail import inline_css
 from aggregator.digest.edition import StoryLink
 from aggregator.digest.render import XML_FORBIDDEN, templates
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 from aggregator.watch.bulletin import RETRACTION, Alert, AlertCorrection, Bulletin
 
 MAX_FEED_ENTRIES = 50

@@ -5,15 +5,15 @@ from datetime import date, datetime
 from functools import cached_property
 
 from aggregator.index import Index, Search
+from aggregator.index.query.nodes import Everything, Node, all_of
+from aggregator.index.query.rosters import find_rosters
 from aggregator.people import Gazetteer
-from aggregator.query.nodes import Everything, Node, all_of
-from aggregator.query.rosters import find_rosters
-from aggregator.report import CoverageReport, build_report
-from aggregator.report.building import EVERYTHING, MAX_NAMES, MAX_PEOPLE, ReportSubject, name_rosters
-from aggregator.report.subjects import query_topic
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.queries import WatchQuery, WatchQueryParser
+from aggregator.watch.report import CoverageReport, build_report
+from aggregator.watch.report.building import EVERYTHING, MAX_NAMES, MAX_PEOPLE, ReportSubject, name_rosters
+from aggregator.watch.report.subjects import query_topic
 from aggregator.watch.report_names import (
     build_rest,
     find_condition,

@@ -14,10 +14,10 @@ from aggregator.channels.mail_layout import MAX_HTML_BYTES, add_notice, count_se
 from aggregator.channels.message import MailAttachment
 from aggregator.config import Config
 from aggregator.model import to_dict
-from aggregator.report import CoverageReport, ReportMail, report_mail, report_workbook
-from aggregator.report.rendering import report_query
-from aggregator.report.sections import MAX_SHORT_EVENTS, PersonCoverage
-from aggregator.text.spreadsheet import XLSX_MEDIA_TYPE
+from aggregator.utils.spreadsheet import XLSX_MEDIA_TYPE
+from aggregator.watch.report import CoverageReport, ReportMail, report_mail, report_workbook
+from aggregator.watch.report.rendering import report_query
+from aggregator.watch.report.sections import MAX_SHORT_EVENTS, PersonCoverage
 from aggregator.watch.report_periods import get_period_name
 from aggregator.watch.watch import Watch
 

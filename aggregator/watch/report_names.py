@@ -2,9 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
-from aggregator.people import Gazetteer
-from aggregator.people.gazetteer.rosters import list_members
-from aggregator.query.nodes import (
+from aggregator.index.query.nodes import (
     Best,
     Constant,
     Exact,
@@ -20,12 +18,14 @@ from aggregator.query.nodes import (
     conditions,
     without_preferences,
 )
-from aggregator.query.rosters import find_rosters, without_members
-from aggregator.query.unknown_names import find_unknown_names, match_name_as_printed
-from aggregator.report.building import ReportSubject, UnknownName
-from aggregator.report.subjects import Topic, find_topic, member_subject, title_topic, whole_group
+from aggregator.index.query.rosters import find_rosters, without_members
+from aggregator.index.query.unknown_names import find_unknown_names, match_name_as_printed
+from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.rosters import list_members
 from aggregator.search.lookup import resolve_names
 from aggregator.watch.queries import WatchQuery
+from aggregator.watch.report.building import ReportSubject, UnknownName
+from aggregator.watch.report.subjects import Topic, find_topic, member_subject, title_topic, whole_group
 from aggregator.watch.scope import WatchScope
 
 REST_NAME = "Other matching stories"

@@ -2,8 +2,8 @@
 
 from datetime import date, datetime, timedelta
 
-from aggregator.query.nodes import Between
-from aggregator.text.days import Clock
+from aggregator.index.query.nodes import Between
+from aggregator.utils.days import Clock
 from aggregator.watch.digest_log import DigestLog
 from aggregator.watch.watch import MORNING, Watch
 

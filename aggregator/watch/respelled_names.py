@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from dataclasses import replace
 
+from aggregator.index.query.nodes import And, Constant, Exact, Node, Not, Or, any_of
 from aggregator.people import Gazetteer
-from aggregator.query.nodes import And, Constant, Exact, Node, Not, Or, any_of
 from aggregator.search.korean_names import find_respelled_ids
 
 

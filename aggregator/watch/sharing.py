@@ -6,8 +6,8 @@ from datetime import datetime
 from aggregator.channels import Channel
 from aggregator.errors import UnknownWatch
 from aggregator.index import Index
-from aggregator.store import change_log
-from aggregator.store.entries import update_entry
+from aggregator.index import audit_log as change_log
+from aggregator.utils.store.entries import update_entry
 from aggregator.watch.store import get_watch, list_watches, replace_feed_secret, update_watch
 from aggregator.watch.watch import Watch
 

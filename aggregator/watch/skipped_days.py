@@ -4,7 +4,7 @@ import logging
 from datetime import date, timedelta
 
 from aggregator.digest import DigestStore
-from aggregator.digest.periods import MAX_DAYS
+from aggregator.digest.day_ranges import MAX_DAYS
 from aggregator.errors import BadInput
 
 log = logging.getLogger(__name__)

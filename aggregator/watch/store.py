@@ -13,7 +13,7 @@ from aggregator.channels.webhook import SECRET_PREFIX, new_secret
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index, StoreEntry
 from aggregator.model import from_dict, to_dict
-from aggregator.store.entries import update_entry
+from aggregator.utils.store.entries import update_entry
 from aggregator.watch.watch import Watch, normalise_channels
 
 WATCH_KIND = "watch"

@@ -11,8 +11,8 @@ from aggregator.channels import Channel
 from aggregator.channels.message import NotDelivered
 from aggregator.index import Index
 from aggregator.model import from_dict, to_dict
-from aggregator.store.entries import StoreEntry, update_entry
-from aggregator.watch.delivery import MAX_ERROR_CHARS
+from aggregator.utils.store.entries import StoreEntry, update_entry
+from aggregator.watch.bulletin_delivery import MAX_ERROR_CHARS
 from aggregator.watch.state import ChannelFailure, WatchState, load_state
 from aggregator.watch.store import ALERT_KIND
 from aggregator.watch.watch import Watch

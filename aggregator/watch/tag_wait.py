@@ -11,7 +11,7 @@ from aggregator.channels.mail_layout import add_notice
 from aggregator.config.translation import gettext, use_language
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
-from aggregator.query.nodes import Node
+from aggregator.index.query.nodes import Node
 from aggregator.watch.following import people_in_query
 from aggregator.watch.store import TAG_WAIT_KIND
 

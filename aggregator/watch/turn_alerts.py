@@ -5,19 +5,19 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from aggregator.digest.edition import StoryLink
+from aggregator.index.query.nodes import Between, all_of
 from aggregator.model import Story
-from aggregator.query.nodes import Between, all_of
-from aggregator.ranking.death_turns import scan_death_turns
-from aggregator.ranking.doubted_deaths import find_doubt, find_new_doubt
-from aggregator.ranking.turns import NewsTurn
-from aggregator.ranking.undoing import GRAVE_HAPPENINGS, refutes_grave_news
-from aggregator.ranking.weight import is_major_in_english
+from aggregator.search.ranking.death_turns import scan_death_turns
+from aggregator.search.ranking.doubted_deaths import find_doubt, find_new_doubt
+from aggregator.search.ranking.turns import NewsTurn
+from aggregator.search.ranking.undoing import GRAVE_HAPPENINGS, refutes_grave_news
+from aggregator.search.ranking.weight import is_major_in_english
 from aggregator.watch.alert_building import build_alert
 from aggregator.watch.bulletin import Alert, AlertHistory
-from aggregator.watch.events import AnalysedEvent, EventLoader
+from aggregator.watch.event_loader import AnalysedEvent, EventLoader
 from aggregator.watch.facts import headline_fact, short_id
 from aggregator.watch.scope import WatchScope
-from aggregator.watch.turns import AlertedStories, find_new_turns, rate_turn
+from aggregator.watch.sent_turns import AlertedStories, find_new_turns, rate_turn
 
 
 @dataclass(frozen=True, slots=True)

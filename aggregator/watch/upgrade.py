@@ -9,10 +9,10 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import NamedTuple, Self
 
+from aggregator.index.query.nodes import Between
 from aggregator.model import Story
-from aggregator.query.nodes import Between
 from aggregator.watch.detection import MAX_DELAY
-from aggregator.watch.events import EventLoader, fingerprint_stories
+from aggregator.watch.event_loader import EventLoader, fingerprint_stories
 from aggregator.watch.rewrites import news_time
 from aggregator.watch.state import WatchState
 

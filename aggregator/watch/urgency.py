@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from aggregator.index import Index
+from aggregator.index.query.nodes import Between, Everything, Exact, Node, all_of, wanted_values
+from aggregator.index.query.unknown_names import match_subject
 from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted, unlisted_id
-from aggregator.query.nodes import Between, Everything, Exact, Node, all_of, wanted_values
-from aggregator.query.unknown_names import match_subject
 from aggregator.watch.bulletin import Alert, AlertHistory
 from aggregator.watch.scope import WatchScope
 

@@ -9,9 +9,9 @@ from zoneinfo import ZoneInfo
 
 from aggregator.channels.address import Channel, parse_channel, unique_channels
 from aggregator.errors import BadInput
+from aggregator.index.query.parser import MAX_QUERY_CHARS
 from aggregator.people.spelling.fold import key
-from aggregator.query.parser import MAX_QUERY_CHARS
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 from aggregator.watch.hours import normalise_quiet_hours, normalise_timezone
 
 Pace = Literal["15m", "hourly", "daily", "digest", "urgent", "weekly", "monthly"]

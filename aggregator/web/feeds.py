@@ -16,13 +16,13 @@ from feedgenerator import Atom1Feed, Enclosure, Rss201rev2Feed
 from feedgenerator.django.utils.feedgenerator import SyndicationFeed
 
 from aggregator.index import Search
+from aggregator.index.audit_log import last_correction_time
+from aggregator.index.query.nodes import Exact, Node
 from aggregator.model import Story
-from aggregator.query.nodes import Exact, Node
 from aggregator.search import SearchRequest, SearchResult
-from aggregator.service.context import AppContext
-from aggregator.store.change_log import last_correction_time
-from aggregator.text.printable import sanitize
-from aggregator.text.templates import safe_url
+from aggregator.search.context import AppContext
+from aggregator.utils.printable import sanitize
+from aggregator.utils.templates import safe_url
 from aggregator.web.api.responses import error_responses
 from aggregator.web.requests.dependencies import CurrentContext, Slug, ThreadId
 from aggregator.web.requests.forwarded import public_url

@@ -5,7 +5,7 @@ from starlette.concurrency import run_in_threadpool
 
 from aggregator.fetch.pictures import PictureCache, sniff_media_type
 from aggregator.web.requests.dependencies import CurrentContext, StoryId
-from aggregator.web.views.lookup import ResourceNotFound
+from aggregator.web.views.story_loading import ResourceNotFound
 
 router = APIRouter(include_in_schema=False)
 

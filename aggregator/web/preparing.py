@@ -17,8 +17,8 @@ from threading import Event, Lock, Thread
 from cachetools import FIFOCache
 
 from aggregator.errors import AggregatorError
-from aggregator.service.cache import CacheUse
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
+from aggregator.search.result_cache import CacheUse
 from aggregator.web.reloading import ContextReloader
 
 log = logging.getLogger(__name__)

@@ -10,8 +10,8 @@ from pathlib import Path
 from aggregator.errors import BadGazetteer, BadInput
 from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.changes import record
-from aggregator.service.cache import ResultCache
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
+from aggregator.search.result_cache import ResultCache
 from aggregator.web.visitors import VisitorContext
 
 log = logging.getLogger(__name__)

@@ -9,7 +9,7 @@ from aggregator.watch import feed
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.web.requests.dependencies import WholeContext
 from aggregator.web.requests.forwarded import public_url
-from aggregator.web.views.lookup import ResourceNotFound
+from aggregator.web.views.story_loading import ResourceNotFound
 
 router = APIRouter(prefix="/feeds/watches", tags=["feeds"])
 ATOM = "application/atom+xml; charset=utf-8"

@@ -16,8 +16,8 @@ from urllib.parse import urlsplit
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import Node
 from aggregator.model import Story
-from aggregator.query.nodes import Node
 from benchmarks.failover.checks import ReceivedAlert, SearchOutcome
 
 SEARCH_INTERVAL_S = 0.2

@@ -8,13 +8,13 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
+from aggregator.crawl.schedule.job import crawl_job_name
+from aggregator.crawl.schedule.timing.history import JobHistory
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Search, open_index
+from aggregator.index.query.nodes import Between, Everything, Node, Words, all_of
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Everything, Node, Words, all_of
-from aggregator.schedule.job import crawl_job_name
-from aggregator.schedule.timing.history import JobHistory
-from aggregator.store.lease import active_leases
+from aggregator.utils.store.lease import active_leases
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.state import load_state
 from benchmarks.failover.checks import ReceivedAlert, SearchOutcome

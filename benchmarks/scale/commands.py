@@ -13,9 +13,9 @@ from socket import send_fds, socketpair
 from tempfile import TemporaryDirectory, TemporaryFile
 from uuid import uuid4
 
+from aggregator.crawl.schedule.forking import ForkedCommand
 from aggregator.index import open_index
 from aggregator.model import Story
-from aggregator.schedule.forking import ForkedCommand
 from benchmarks.backfill import ALLOCATOR_VARIABLES
 from benchmarks.corpus import STORIES_PER_DAY, time_of
 from benchmarks.resources import ResourceUsage, measure_command
@@ -54,7 +54,7 @@ class FurtherSite:
     def time_crawls(self, count: int) -> Generator[float, None, None]:
         """Yield the seconds of each crawl of one new story, in a process that the scheduler's fork server starts."""
         self._project.add_site(self.name, feeds=(self._site.url("/feed"),))
-        command = self._python_command("aggregator.pipeline.fork_server", time_of(self._first_number + count))
+        command = self._python_command("aggregator.crawl.schedule.fork_server", time_of(self._first_number + count))
         command += [str(self._people_file), "aggregator.index.elastic.index"]
         requests, server_end = socketpair()
         environment = os.environ | self._environment

@@ -15,11 +15,11 @@ from itertools import chain, groupby, islice
 from pathlib import Path
 
 from aggregator.clusters import commonness, profile
-from aggregator.clusters.profile import add_site_to_profile
+from aggregator.clusters.profiles import add_site_to_profile
+from aggregator.clusters.threads.grouper import new_thread_id
 from aggregator.index import Index, open_index
 from aggregator.model import Fetch, Story
-from aggregator.text.urls import story_id
-from aggregator.threads.grouper import new_thread_id
+from aggregator.utils.urls import story_id
 from benchmarks import corpus
 from benchmarks.corpus import STORIES_PER_DAY, Corpus, make_page_record, make_word, time_of
 

@@ -11,7 +11,7 @@ from urllib.parse import quote_plus
 from elasticsearch import Elasticsearch
 
 from aggregator.index import Index, Search
-from aggregator.query.nodes import Phrase
+from aggregator.index.query.nodes import Phrase
 from benchmarks.corpus import FILL_TIMEOUT_S, TOPICS, Corpus, person_id
 from benchmarks.scale.client import fetch_page
 from benchmarks.scale.news import BIG_NEWS, NO_TOPIC

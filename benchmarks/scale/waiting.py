@@ -13,8 +13,8 @@ from math import ceil
 from urllib.parse import quote_plus
 
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Between
 from aggregator.model import Story
-from aggregator.query.nodes import Between
 from benchmarks.corpus import FILL_TIMEOUT_S, STORIES_PER_DAY, Corpus, time_of
 from benchmarks.scale.client import fetch_page
 from benchmarks.scale.news import YearCorpus, next_number

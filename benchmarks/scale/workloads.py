@@ -24,11 +24,11 @@ from starlette.testclient import TestClient
 from aggregator.cli.services.serve import GC_THRESHOLD
 from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import Between
 from aggregator.operations.backup import create_backup
-from aggregator.query.nodes import Between
 from aggregator.search import Searcher, SearchRequest, lookup
-from aggregator.service.context import AppContext
-from aggregator.text.days import Clock
+from aggregator.search.context import AppContext
+from aggregator.utils.days import Clock
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.store import remove_watch

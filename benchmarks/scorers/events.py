@@ -42,12 +42,12 @@ from pydantic import Field
 
 from aggregator import attribution
 from aggregator.clusters import ClusterInput, assign_events
-from aggregator.clusters.coverage import analyse_coverage
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.model import Story
-from aggregator.pipeline.imports import parse_story
+from aggregator.operations.importing.importer import parse_story
 from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.search.coverage import analyse_coverage
 from aggregator.watch.facts import extract_facts
 from benchmarks.scorers.rows import (
     ScorerRow,

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, ValidationError
 
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 
 
 class ScorerRow(BaseModel):

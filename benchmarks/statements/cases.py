@@ -9,23 +9,23 @@ from zoneinfo import ZoneInfo
 
 from aggregator.attribution.outlet_names import outlet_name
 from aggregator.cli.terminal.formatting import format_shown_label
-from aggregator.clusters.citations import denial_of
-from aggregator.clusters.coverage import Coverage, analyse_coverage
-from aggregator.clusters.denials import denies
-from aggregator.clusters.shown_labels import show_label
 from aggregator.digest.edition import UPDATE_HEADINGS
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Story
 from aggregator.people.describe import describe_identity
 from aggregator.people.facts import is_listed
-from aggregator.ranking.describe import choose_headline
-from aggregator.ranking.events import group_by_event
-from aggregator.ranking.overtaking import find_overtaking
 from aggregator.search.analytics.trending import DEFAULT_PAST, MIN_SHOWN_STORIES, find_trending
+from aggregator.search.context import AppContext
+from aggregator.search.coverage import Coverage, analyse_coverage
+from aggregator.search.coverage.citations import denial_of
+from aggregator.search.coverage.denials import denies
+from aggregator.search.coverage.shown_labels import show_label
+from aggregator.search.ranking.describe import choose_headline
+from aggregator.search.ranking.events import group_by_event
+from aggregator.search.ranking.overtaking import find_overtaking
 from aggregator.search.sites import load_outlets
 from aggregator.search.threads import get_thread
-from aggregator.service.context import AppContext
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.web.html.tree import OutletBranch, credit_tree
 from aggregator.web.views.person_facts import REPORT_AGE, build_profile
 from benchmarks.statements.news import IndexedNews

@@ -11,11 +11,11 @@ from typing import Any
 
 from aggregator.config import Config
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.model import Story
+from aggregator.operations.importing.importer import parse_story
 from aggregator.people import Gazetteer, load
-from aggregator.pipeline.imports import parse_story
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.query.nodes import Everything
 from benchmarks import labelled
 
 BATCH_SIZE = 200  # stories that are grouped at once, as after a crawl

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import ArchiveWriter
 from aggregator.config.project import PARTS
 from aggregator.model import Page
 from aggregator.people.gazetteer.changes.imported import imports_directory
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.journal import Journal
+from aggregator.pipeline.archive.runs import ArchiveWriter
 from benchmarks import changes
 from tests.support.clock import NOON
 

@@ -8,7 +8,7 @@ import pytest
 
 from aggregator.channels.mail import build_email
 from aggregator.channels.message import Message, NotDelivered
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 from tests.support.newsroom import NOON
 
 MESSAGE = Message("1f2e3d", NOON, "harbour", "A bakery opens", "Our text\n", "<p>Our text</p>\n")

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.cli.commands import COMMANDS, LazyCommands, command_summary
-from aggregator.pipeline.fork_server import PRELOADED
+from aggregator.crawl.schedule.fork_server import PRELOADED
 from tests.support.cli import CliRunner
 
 PRINT_MODULES_SCRIPT = """
@@ -39,7 +39,7 @@ def test_a_command_does_not_import_other_commands() -> None:
 def test_a_spider_does_not_import_the_health_checks() -> None:
     script = "import sys, aggregator.spiders.base; print(*sys.modules)"
     modules = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True).stdout.split()
-    assert "aggregator.spiders.discovery.state" in modules
+    assert "aggregator.crawl.discovery.state" in modules
     assert "aggregator.operations.health" not in modules
 
 
@@ -73,7 +73,7 @@ def test_crawl_imports_no_digests_watches_or_channels() -> None:
 
 @pytest.mark.parametrize("arguments", [("schedule",), ("search", "--celebrity", "Tavi B")])
 def test_reading_commands_import_no_code_of_jobs(populated_dir: Path, arguments: tuple[str, ...]) -> None:
-    deferred = {"aggregator.dedupe.clusterer", "aggregator.schedule.work.digests", "aggregator.watch.checks"}
+    deferred = {"aggregator.clusters.dedupe.clusterer", "aggregator.operations.jobs.digests", "aggregator.watch.checks"}
     modules = list_imported_modules(*arguments)
     assert "aggregator.index.embedded.index" in modules
     assert not modules & deferred

@@ -10,12 +10,12 @@ import aggregator
 from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.index.base import FacetField
+from aggregator.index.query.keywords import FACET_HEADINGS, KEYWORDS
+from aggregator.index.query.nodes import ExactField
 from aggregator.model import Attribution, Evidence
 from aggregator.people import load
-from aggregator.programs.news import NewsIndex
-from aggregator.query.keywords import FACET_HEADINGS, KEYWORDS
-from aggregator.query.nodes import ExactField
-from aggregator.service.context import AppContext
+from aggregator.python_api.news import NewsIndex
+from aggregator.search.context import AppContext
 from aggregator.web.requests import api_keys
 from aggregator.web.requests.parameters import FilterParams
 from docs.reference import commands

@@ -13,7 +13,7 @@ from aggregator.config import Config
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index import Index, open_configured_index
 from aggregator.model import Evidence, Mention, Story
-from aggregator.programs.assistants import AssistantTools
+from aggregator.python_api.mcp_server import AssistantTools
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.digests import DigestService

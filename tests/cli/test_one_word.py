@@ -14,9 +14,9 @@ from aggregator.index import open_index
 from aggregator.model import Correction, TaggedPerson
 from aggregator.people import load
 from aggregator.people.gazetteer import loading
-from aggregator.programs.assistants import AssistantTools
+from aggregator.python_api.mcp_server import AssistantTools
+from aggregator.search.context import AppContext
 from aggregator.search.one_word import find_searched_name
-from aggregator.service.context import AppContext
 from aggregator.web.manage.watch_search import join_query
 from aggregator.web.readers import ReaderState
 from aggregator.web.views.followed import followed_searches

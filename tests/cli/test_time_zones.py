@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 import tzlocal
 
-from aggregator.text import machine_zone
+from aggregator.utils import machine_zone
 
 SETTING = 'TIMEZONE = "America/Los_Angeles"'
 

@@ -9,7 +9,7 @@ from itertools import permutations
 import pytest
 
 from aggregator.clusters import ClusterInput, assign_events, profile
-from aggregator.clusters.events import EventGrouper
+from aggregator.clusters.assigning import EventGrouper
 from aggregator.clusters.jsonl import assign_lines
 from aggregator.index import Index
 from aggregator.people import Gazetteer, Tagger

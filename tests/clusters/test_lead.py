@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from aggregator.clusters import ClusterInput, assign_events, profile
+from aggregator.clusters.dedupe.assignments import profile_from_dict
 from aggregator.clusters.lead import LEAD_CHARS, lead_of
 from aggregator.config import Config
-from aggregator.dedupe.assignments import profile_from_dict
 from aggregator.index import open_index
 from aggregator.model import Story, to_dict
 from aggregator.pipeline.read_stages import ReadPipeline

@@ -1,7 +1,7 @@
 """Only the start of a very long headline or text is compared with others."""
 
 from aggregator.clusters.duplicates import MAX_WORDS, ShingledText
-from aggregator.clusters.profile import MAX_TEXT_CHARS, profile
+from aggregator.clusters.profiles import MAX_TEXT_CHARS, profile
 from aggregator.clusters.same_news import StoryText
 from aggregator.clusters.words import MAX_HEADLINE_CHARS, is_negated, negated_words, stems
 

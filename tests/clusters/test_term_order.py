@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from aggregator.clusters.profile import profile
+from aggregator.clusters.profiles import profile
 from aggregator.clusters.window import ClusterInput, StoryWindow
 
 

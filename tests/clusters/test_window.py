@@ -1,7 +1,7 @@
 from datetime import timedelta
 
-from aggregator.clusters.events import SAME_EVENT
-from aggregator.clusters.profile import profile
+from aggregator.clusters.assigning import SAME_EVENT
+from aggregator.clusters.profiles import profile
 from aggregator.clusters.window import ClusterInput, StoryWindow, WindowStory, cosine_similarity, event_similarity
 from aggregator.model import Profile, TaggedPerson
 from tests.support.cluster_inputs import BAKERY, NOON, TRIAL, make_cluster_input

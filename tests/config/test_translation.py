@@ -9,7 +9,6 @@ from babel.messages.extract import extract_from_file
 from babel.messages.pofile import read_po
 
 from aggregator.channels.mail import DEFAULT_SENDER_NAME
-from aggregator.clusters.shown_labels import PLAIN_HEADING
 from aggregator.config import Config
 from aggregator.config.settings import DEFAULT_WEB_NAME, LOCALE_DIR, list_digest_languages
 from aggregator.config.translation import gettext, ngettext, use_language
@@ -19,6 +18,7 @@ from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.digest.render import DEFAULT_NAME
 from aggregator.errors import BadSetting
 from aggregator.model import EVIDENCE_HEADINGS
+from aggregator.search.coverage.shown_labels import PLAIN_HEADING
 
 # These reach `gettext` in variables, where Babel can't find them.
 LABELS = {PLAIN_HEADING, *EVIDENCE_HEADINGS.values(), *UPDATE_HEADINGS.values(), *CHANGE_KINDS}
@@ -29,7 +29,7 @@ TITLES = {DEFAULT_NAME, DEFAULT_SENDER_NAME, DEFAULT_WEB_NAME, PLACEHOLDER}
 def extract_messages():
     messages = LABELS | TITLES
     for pattern, method in (("*.py", "python"), ("*.jinja", "jinja2.ext:babel_extract")):
-        for path in LOCALE_DIR.parent.rglob(pattern):
+        for path in LOCALE_DIR.parents[1].rglob(pattern):
             if b"gettext(" in path.read_bytes():
                 messages |= {message for _, message, _, _ in extract_from_file(method, path)}
     return messages

@@ -9,9 +9,9 @@ import pytest
 import yaml  # type: ignore[import-untyped]
 from prometheus_client.parser import text_string_to_metric_families
 
+from aggregator.crawl.schedule.timing.lag import Lag
 from aggregator.index import Search
 from aggregator.operations.metrics import IndexCollector
-from aggregator.operations.metrics.lag import Lag
 from tests.support.metrics_data import make_exporter, open_index_with_crawl_stats
 
 DEPLOY = Path(__file__).parents[2] / "deploy"

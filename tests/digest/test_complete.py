@@ -16,9 +16,9 @@ from aggregator.channels.chat import chat_payloads
 from aggregator.digest import StoredDigest, render
 from aggregator.digest.clip_parts import list_shorter
 from aggregator.digest.formats import FILE_FORMATS
+from aggregator.digest.sending import messages as digest_messages
 from aggregator.model import Notice
 from aggregator.people.gazetteer.notation import slug
-from aggregator.watch import digest_messages
 from tests.support.clients import (
     CLIENTS,
     FRIDAY,

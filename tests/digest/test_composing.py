@@ -8,7 +8,7 @@ import pytest
 from aggregator.digest import Edition, composing
 from aggregator.index import Index, open_index
 from aggregator.model import Absence, Notice, Role
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.digests import DAY, compose_digest
 from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
 from tests.support.stories import make_named_person

@@ -12,7 +12,7 @@ from aggregator.digest.edits import MAX_NOTE_CHARS, DigestEdits, load_edits, upd
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Absence
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.digests import with_evidence
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.newsroom import NOON

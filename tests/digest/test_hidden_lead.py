@@ -12,9 +12,9 @@ from aggregator.digest.editing import shorten_event
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections.corrector import Corrector
+from aggregator.operations.jobs.digests import write_html
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
-from aggregator.schedule.work.digests import write_html
 from aggregator.watch.digests import DigestService
 from tests.support.digests import compose_digest
 from tests.support.durations import DAY, HOUR

@@ -7,9 +7,9 @@ import pytest
 from aggregator.digest.excerpt import excerpt
 from aggregator.digest.leads import choose_lead
 from aggregator.model import HEADLINE, TaggedPerson
-from aggregator.ranking.describe import choose_headline
-from aggregator.ranking.developments import find_next_step
-from aggregator.ranking.summary import choose_summary
+from aggregator.search.ranking.describe import choose_headline
+from aggregator.search.ranking.developments import find_next_step
+from aggregator.search.ranking.summary import choose_summary
 from tests.support.stories import make_story
 
 TITLE = "Nova Vale buys a ferry and moves in"

@@ -10,10 +10,10 @@ from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.redaction import redact_edition
 from aggregator.digest.selection import PROMOTION
 from aggregator.index import Index
+from aggregator.index.query.nodes import Exact, Not, all_of
 from aggregator.model import Evidence, Story
-from aggregator.query.nodes import Exact, Not, all_of
-from aggregator.ranking.reader import ReaderProfile
-from aggregator.ranking.variety import Slot, line_up
+from aggregator.search.ranking.reader import ReaderProfile
+from aggregator.search.ranking.variety import Slot, line_up
 from tests.support.digests import DAY, UTC_CLOCK, compose_digest, with_evidence
 from tests.support.durations import HOUR
 from tests.support.events import make_weighted_event

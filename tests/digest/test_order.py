@@ -3,7 +3,7 @@ from collections.abc import Sequence
 from aggregator.index import Index
 from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.people.gazetteer.gazetteer import Gazetteer
-from aggregator.ranking.reader import ReaderProfile, main_language
+from aggregator.search.ranking.reader import ReaderProfile, main_language
 from tests.support.digests import compose_digest
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS

@@ -9,7 +9,7 @@ from aggregator.digest import gather
 from aggregator.digest.selection import LATE_DAYS
 from aggregator.index import Index
 from aggregator.model import Absence, Notice, Story
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.digests import DAY, UTC_CLOCK
 from tests.support.newsroom import NOON, TAVIAN, make_full_story
 

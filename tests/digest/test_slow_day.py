@@ -5,8 +5,8 @@ import random
 import pytest
 
 from aggregator.index import Index
-from aggregator.ranking.events import RankingCriteria, fade_from, rank_stories
-from aggregator.ranking.reader import DEFAULT_READER
+from aggregator.search.ranking.events import RankingCriteria, fade_from, rank_stories
+from aggregator.search.ranking.reader import DEFAULT_READER
 from tests.support.digests import compose_digest, make_story_about
 from tests.support.headlines import make_tagged_story
 from tests.support.newsroom import ODALYS

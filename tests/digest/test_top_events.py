@@ -6,9 +6,9 @@ import pytest
 from aggregator.digest import compose, gather
 from aggregator.digest.top_events import find_top_events as found
 from aggregator.index import Index
-from aggregator.ranking import candidates
-from aggregator.ranking.reader import ReaderProfile
-from aggregator.text.days import Clock
+from aggregator.search.ranking import candidates
+from aggregator.search.ranking.reader import ReaderProfile
+from aggregator.utils.days import Clock
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.watches import make_outlet_story, store_as_event
 

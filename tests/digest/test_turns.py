@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.digest.old_news import DENIAL_WEIGHT, drop_old_news
 from aggregator.digest.updates import update_edition
-from aggregator.ranking.events import WeightedEvent
+from aggregator.search.ranking.events import WeightedEvent
 from tests.support.digests import UTC_CLOCK, compose_digest
 from tests.support.past_year import HIM
 from tests.support.turns import ALIVE, ARREST, DEATH, ENGAGED, FREED, LAWSUIT, RUMOUR, SETTLEMENT, make_headline

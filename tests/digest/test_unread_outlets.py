@@ -4,11 +4,11 @@ from datetime import UTC, datetime, time
 
 import pytest
 
+from aggregator.crawl.discovery.state import DiscoveryState
 from aggregator.digest.formats import FILE_FORMATS
+from aggregator.digest.sending.chat import list_chat_items
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.search.sites import store_site_names
-from aggregator.spiders.discovery.state import DiscoveryState
-from aggregator.watch.digest_chat import list_chat_items
 from tests.support.clients import FRIDAY, SMALL, STAR, any_of_names, make_news, on_both_indexes
 from tests.support.durations import DAY, HOUR
 

@@ -10,10 +10,10 @@ from aggregator.digest import DigestStore, Edition, render
 from aggregator.digest.composing import compose_day
 from aggregator.digest.events import MAX_EVENTS, MAX_WATCHED_PER_PERSON
 from aggregator.index import Index
+from aggregator.index.query.nodes import Everything, Exact, Node, Not, Words, any_of
+from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.model import Story
-from aggregator.query.nodes import Everything, Exact, Node, Not, Words, any_of
-from aggregator.query.unknown_names import match_unknown_name
-from aggregator.ranking.reader import ReaderProfile
+from aggregator.search.ranking.reader import ReaderProfile
 from tests.support.digests import UTC_CLOCK
 from tests.support.headlines import make_tagged_story
 

@@ -6,8 +6,8 @@ import pytest
 
 from aggregator.digest import render
 from aggregator.digest.edition import BriefEvent
+from aggregator.digest.sending.chat import list_chat_items
 from aggregator.happenings.labels import label_happenings
-from aggregator.watch.digest_chat import list_chat_items
 from tests.support.clients import SMALL, STAR, STRANGER, make_news
 from tests.support.digests import with_evidence
 from tests.support.editions import CHANGE, EDITION

@@ -9,7 +9,7 @@ import pytest
 from aggregator.digest import DigestStore
 from aggregator.digest.composing import compose_day
 from aggregator.index import Index
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.digests import DAY
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS

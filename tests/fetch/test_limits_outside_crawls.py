@@ -7,10 +7,9 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
-from aggregator.digest.picture import open_picture_cache
 from aggregator.fetch import pictures, plain_client, robots, robots_check, single_request
 from aggregator.fetch.download import DownloadFailed, FileDownload, RetryPolicy
-from aggregator.fetch.pictures import PictureCache
+from aggregator.fetch.pictures import PictureCache, open_picture_cache
 from aggregator.fetch.plain_client import PlainClient
 from aggregator.fetch.single_request import ApiEndpoint
 from tests.support.memory import allocating_less_than

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from scrapy import Request
 
 from aggregator.fetch.retry import BACKOFF_MAX_S, JITTER, Retry
-from aggregator.text.http_headers import retry_after_s
+from aggregator.utils.http_headers import retry_after_s
 from tests.support.exchange import Exchange
 from tests.support.fetcher import Fetcher
 from tests.support.hostile_routes import ROUTES

@@ -4,8 +4,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from aggregator.crawl.pages.refetching import find_pages_to_refetch
 from aggregator.pipeline.run import Run
-from aggregator.spiders.support.refetching import find_pages_to_refetch
 from tests.support.backfilled_pages import backfill_outlet
 from tests.support.changing_outlet import ChangingOutlet
 from tests.support.history import START, open_history

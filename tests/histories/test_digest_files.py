@@ -12,7 +12,7 @@ from aggregator.index.takedowns import Takedown, normalise_url
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON
 from tests.support.overnight import ARREST, CLAIM, DENIAL, NIGHT, make_report

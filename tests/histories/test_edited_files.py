@@ -9,11 +9,11 @@ from aggregator.digest import file_name
 from aggregator.digest.file_sources import SOURCES_FOLDER
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.errors import BadInput
+from aggregator.index.audit_log import load_changes
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
-from aggregator.store.change_log import load_changes
 from tests.support.newsroom import NOON
 from tests.support.overnight import make_report
 from tests.support.watches import Subscriber, make_digest_service, store_as_event

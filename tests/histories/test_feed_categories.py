@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 import pytest
 
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
+from aggregator.operations.jobs.retag import retag_job
 from aggregator.pipeline.reprocess.retag import retag_index
-from aggregator.pipeline.reprocess.retag_job import retag_job
 from tests.support import inline_crawl
 from tests.support.changing_outlet import ChangingOutlet
 from tests.support.history import open_history

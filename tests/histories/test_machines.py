@@ -8,7 +8,7 @@ import pytest
 
 from aggregator.digest import memory
 from aggregator.operations.health.stale import list_gaps
-from aggregator.schedule.work.digests import write_and_send
+from aggregator.operations.jobs.digests import write_and_send
 from aggregator.watch import Watch, add_watch, list_watches
 from aggregator.watch.skipping import skip_news
 from aggregator.watch.store import pause_watch

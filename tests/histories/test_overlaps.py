@@ -71,7 +71,7 @@ class InterruptedIndex:
 
 def make_searchable(index):
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("aggregator.dedupe.clusterer.Clusterer.cluster_pending", lambda self: None)
+        patch.setattr("aggregator.clusters.dedupe.clusterer.Clusterer.cluster_pending", lambda self: None)
         index.refresh()
 
 

@@ -7,12 +7,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.takedown.forget import take_down
-from aggregator.operations.takedown.target import repeat_site_takedowns
-from aggregator.pipeline.identity import have_same_time
-from aggregator.query.visibility import ALL_STORED
-from aggregator.text.urls import canonical
+from aggregator.pipeline.posts.same_post import have_same_time
+from aggregator.pipeline.takedowns.target import repeat_site_takedowns
+from aggregator.utils.urls import canonical
 from pipelines.read import Read
 from tests.support import inline_crawl
 from tests.support.backends import temporary_server_index

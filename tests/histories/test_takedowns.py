@@ -7,15 +7,15 @@ from datetime import UTC, datetime
 
 import pytest
 
-from aggregator.archive import runs
 from aggregator.index.post_checksums import post_checksums
 from aggregator.index.takedowns import Takedown, lift_takedown
+from aggregator.operations.importing.importer import import_files
 from aggregator.operations.takedown.forget import take_down
-from aggregator.operations.takedown.target import unblock_pages
-from aggregator.pipeline.imports import import_files
+from aggregator.pipeline.archive import runs
 from aggregator.pipeline.reprocess.replay import replay
-from aggregator.text.url_paths import page_slug
-from aggregator.text.urls import canonical
+from aggregator.pipeline.takedowns.target import unblock_pages
+from aggregator.utils.url_paths import page_slug
+from aggregator.utils.urls import canonical
 from tests.support import inline_crawl
 from tests.support.backends import temporary_server_index
 from tests.support.backfilled_pages import backfill_outlet

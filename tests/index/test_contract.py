@@ -6,8 +6,8 @@ import pytest
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import Everything, Exact
 from aggregator.model import Fetch, Profile
-from aggregator.query.nodes import Everything, Exact
 from tests.support.backends import put_and_group
 from tests.support.stories import day, make_mention, make_page_record, make_person, make_story, make_wire_story
 

@@ -8,8 +8,8 @@ import pytest
 
 from aggregator.index import Index, Search, open_index
 from aggregator.index.base import ClusterBucket, ValueBucket
+from aggregator.index.query.nodes import And, Between, Everything, Exact, Node, Not
 from aggregator.model import Story, UnlinkedName
-from aggregator.query.nodes import And, Between, Everything, Exact, Node, Not
 from tests.support.backends import BACKENDS, open_filled_index, temporary_server_index
 from tests.support.stories import day, make_named_person, make_person, make_story, make_wire_story
 

@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import Everything, Exact, Words
 from aggregator.model import Correction
-from aggregator.query.nodes import Everything, Exact, Words
 from tests.support.sample_stories import STORIES
 from tests.support.stories import make_story
 from tests.support.waiting import WAIT_LIMIT_S

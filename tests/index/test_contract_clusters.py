@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.model import Story
-from aggregator.query.nodes import Everything
 from aggregator.search.analytics.hot_clusters import regroup
 from tests.support.backends import put_and_group, temporary_server_index
 from tests.support.event_texts import BAKERY, GUESTS, WEDDING

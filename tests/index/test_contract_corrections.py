@@ -8,20 +8,20 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.clusters.threads.records import current_thread_id
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
+from aggregator.index.audit_log import load_changes, log_change
 from aggregator.index.copying import IndexCopier
 from aggregator.index.corrections import add_correction
 from aggregator.index.maintenance import migrate_index
+from aggregator.index.query.nodes import Everything, Exact, Node, Words
 from aggregator.index.retag_queue import RetagTask
 from aggregator.index.takedowns import Takedown
 from aggregator.model import Correction, TaggedPerson, to_json
 from aggregator.operations.corrections.corrector import Action, Corrector
 from aggregator.operations.takedown.forget import take_down
-from aggregator.query.nodes import Everything, Exact, Node, Words
-from aggregator.store.change_log import load_changes, log_change
-from aggregator.threads.records import current_thread_id
 from tests.support.backends import temporary_server_index
 from tests.support.lawsuit_story import LAWSUIT, UNRELATED_STORIES, load_story
 from tests.support.newsroom import NOON, ODALYS, make_full_story

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
+from aggregator.index.query.nodes import Everything
 from aggregator.model import UnlinkedName
-from aggregator.query.nodes import Everything
 from tests.support.stories import make_story
 
 CUSTOM = {"desk": "Télé", "code": "007", "rank": 3, "score": 1.0, "is_paid": False}

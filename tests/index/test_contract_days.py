@@ -4,12 +4,12 @@ from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
 
 from aggregator.index import Index
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import Everything
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import Everything
 from aggregator.search.analytics.timeline import count_over_time
 from aggregator.search.lookup import parse_time_range
 from aggregator.search.parsing import parse_user_query
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.stories import make_story
 
 MIDNIGHT = datetime(2026, 11, 5, tzinfo=UTC)

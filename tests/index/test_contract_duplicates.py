@@ -10,8 +10,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
-from aggregator.query.nodes import Exact
 from tests.support.backends import put_and_group
 from tests.support.stories import make_clusterable_story, make_story, make_wire_story
 

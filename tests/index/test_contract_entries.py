@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, StoreEntry, open_index
-from aggregator.store.entries import MAX_KEY_BYTES, MAX_VALUE_BYTES, update_entry
+from aggregator.utils.store.entries import MAX_KEY_BYTES, MAX_VALUE_BYTES, update_entry
 from tests.support.index_writers import RACE_ROUNDS, WRITER_NAMES, race_for_entries, run_in_processes, run_in_threads
 
 

@@ -7,19 +7,19 @@ from typing import NoReturn
 
 import pytest
 
+from aggregator.clusters.dedupe import event_corrections
+from aggregator.clusters.threads.records import read_pins
 from aggregator.config import Config
-from aggregator.dedupe import event_corrections
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
+from aggregator.index.audit_log import load_changes
 from aggregator.index.copying import IndexCopier
+from aggregator.index.query.nodes import Everything, Exact
 from aggregator.model import Correction, Story
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.corrections.event_wide import covered_stories, plan_removal
 from aggregator.people.gazetteer.loading import load
-from aggregator.query.nodes import Everything, Exact
-from aggregator.search.ranking import match_person
-from aggregator.store.change_log import load_changes
-from aggregator.threads.records import read_pins
+from aggregator.search.scoring import match_person
 from tests.support.lawsuit_story import load_story
 from tests.support.namesakes import COPY, EVENT, FOLLOW_UP, LATER, TOUR, make_described_story
 from tests.support.newsroom import NOON, ODALYS, TAVIAN

@@ -7,7 +7,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Correction
-from aggregator.pipeline.reprocess.retag_job import QueueRetagger
+from aggregator.operations.jobs.retag import QueueRetagger
 from tests.support.backends import put_and_group
 from tests.support.durations import HOUR
 from tests.support.follow_ups import DEATH, HOSPITAL, make_report, retract, take_down

@@ -5,7 +5,7 @@ from itertools import permutations
 
 import pytest
 
-from aggregator.dedupe.duplicates import is_false_duplicate
+from aggregator.clusters.dedupe.originals import is_false_duplicate
 from aggregator.index import Index
 from aggregator.model import Story
 from tests.support.backends import put_and_group

@@ -11,8 +11,8 @@ from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, Search, open_index
 from aggregator.index.elastic.stories import ElasticStories
 from aggregator.index.embedded.indexer import FulltextIndexer
-from aggregator.query.nodes import Everything, Words
-from aggregator.query.parser import parse
+from aggregator.index.query.nodes import Everything, Words
+from aggregator.index.query.parser import parse
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.old_schemas import downgrade
 from tests.support.stories import make_person, make_story

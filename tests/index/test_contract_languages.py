@@ -6,8 +6,8 @@ from contextlib import closing
 import pytest
 
 from aggregator.index import Hit, Index, Search, open_index
-from aggregator.query.nodes import Exact
-from aggregator.query.parser import parse
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.parser import parse
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.old_schemas import downgrade
 from tests.support.stories import make_story

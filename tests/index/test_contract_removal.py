@@ -7,10 +7,10 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from aggregator.index import Index, Search
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Absence, Notice, Story
 from aggregator.pipeline.removals import ALWAYS_PLAUSIBLE, RemovalTracker
-from aggregator.query.nodes import Exact
-from aggregator.text.urls import canonical, story_id
+from aggregator.utils.urls import canonical, story_id
 from tests.support.stories import day, make_page_record, make_story
 
 CORRECTION = Notice("correction", "Correction: It was Friday.")

@@ -7,7 +7,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.index.base import Facet, FacetField
-from aggregator.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words, any_of
+from aggregator.index.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words, any_of
 from tests.support.paging import follow_pages
 from tests.support.stories import make_person, make_story
 

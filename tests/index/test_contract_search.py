@@ -8,8 +8,7 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
-from aggregator.model import Claim, Evidence, Span, Story
-from aggregator.query.nodes import (
+from aggregator.index.query.nodes import (
     And,
     Best,
     Between,
@@ -28,6 +27,7 @@ from aggregator.query.nodes import (
     Weighted,
     Words,
 )
+from aggregator.model import Claim, Evidence, Span, Story
 from tests.support.backends import temporary_server_index
 from tests.support.stories import day, make_person, make_story, make_wire_story
 

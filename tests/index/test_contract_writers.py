@@ -7,7 +7,7 @@ from threading import Event
 import pytest
 
 from aggregator.index import Index, Search, open_index
-from aggregator.query.nodes import Words
+from aggregator.index.query.nodes import Words
 from tests.support.index_writers import (
     STORIES_PER_WRITER,
     WRITER_NAMES,

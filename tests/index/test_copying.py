@@ -12,10 +12,10 @@ from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, Search, open_index
 from aggregator.index.base import FacetField
 from aggregator.index.copying import CopyCounts, IndexCopier
+from aggregator.index.query.nodes import Everything, Exact, Words
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import UnlinkedName
-from aggregator.query.nodes import Everything, Exact, Words
-from aggregator.text.urls import story_id
+from aggregator.utils.urls import story_id
 from tests.support.backends import BACKENDS, clear_server_index, temporary_index, temporary_server_index
 from tests.support.sample_stories import STORIES
 from tests.support.stories import day, make_page_record, make_person, make_story, make_wire_story

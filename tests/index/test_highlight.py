@@ -7,8 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.index.highlight import END, EXCERPT_CHARS, MAX_EXCERPTS, START, highlight, highlight_sentence
+from aggregator.index.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from aggregator.model import Mention
-from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from tests.support.effort import measure_effort
 from tests.support.stories import make_mention, make_story
 

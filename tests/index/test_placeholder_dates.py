@@ -7,10 +7,10 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.index import open_index
-from aggregator.pipeline.import_records import read_exported_state
-from aggregator.pipeline.imports import parse_story
-from aggregator.pipeline.reprocess.retag_job import QueueRetagger
-from aggregator.query.nodes import Between
+from aggregator.index.query.nodes import Between
+from aggregator.operations.importing.importer import parse_story
+from aggregator.operations.importing.records import read_exported_state
+from aggregator.operations.jobs.retag import QueueRetagger
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.clock import NOON
 from tests.support.stories import make_story

@@ -6,8 +6,8 @@ from unittest.mock import Mock
 
 import pytest
 
+from aggregator.index.query.analysis import normalize_word, stem, stems, words
 from aggregator.index.term_finder import find_terms
-from aggregator.query.analysis import normalize_word, stem, stems, words
 
 WORDS = """
 dying lying skies ties cried happy Happily hoping hopped possibility sensibly relational agency idly early only news

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
+from aggregator.index.query.unknown_names import match_about_unknown_name
 from aggregator.model import UnlinkedName
-from aggregator.query.unknown_names import match_about_unknown_name
 from tests.support.backends import BACKENDS, put_and_group, temporary_index
 from tests.support.stories import make_story
 
@@ -25,7 +25,7 @@ STORIES = (
 def old_address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
     with temporary_index(request, tmp_path) as address:
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr("aggregator.query.states.subject_term", lambda name: "nothing")
+            patch.setattr("aggregator.index.query.states.subject_term", lambda name: "nothing")
             for module in ("index_setup", "mapping"):
                 patch.setattr(f"aggregator.index.elastic.{module}.SCHEMA", 13)
             with closing(open_index(address)) as index:

@@ -2,9 +2,9 @@
 
 from contextlib import closing
 
-from aggregator.dedupe.thread_writer import PROGRESS
+from aggregator.clusters.dedupe.thread_writer import PROGRESS
 from aggregator.index import Search, open_index
-from aggregator.query.parser import parse
+from aggregator.index.query.parser import parse
 from aggregator.search.threads import get_thread
 from tests.support.old_schemas import downgrade
 from tests.support.threads import DIVORCE, get_threads, make_thread_stories

@@ -11,10 +11,10 @@ from aggregator.index import Index
 from aggregator.index.retag_queue import RetagTask, add_task
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections.corrector import Action, Corrector
+from aggregator.operations.jobs.digests import write_html
+from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
-from aggregator.pipeline.reprocess.retag_job import QueueRetagger
-from aggregator.schedule.work.digests import write_html
 from aggregator.watch import feed
 from aggregator.watch.digests import DigestService
 from aggregator.watch.queries import WatchQueryParser

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.operations.retention import RetentionResult, apply_retention
-from aggregator.query.nodes import Everything
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.web import readers
 from tests.support.newsroom import BODY, NOON, make_full_story
 from tests.support.stories import unique_body

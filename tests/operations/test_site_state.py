@@ -4,8 +4,8 @@ from collections import Counter
 
 import pytest
 
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.site_status import SiteState, site_state
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.site_status import SiteState, site_state
 
 NOTHING_DUE = CrawlCounts(sources=1, discovered=9, not_due=9)
 ONE_VIDEO = CrawlCounts(sources=1, discovered=1, fetched=1, new=1, posts=1)

@@ -12,7 +12,7 @@ from aggregator.people import Gazetteer, Tagger, cache, cache_files, load
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add, AddAlias, Reject, Retire
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.people.matching.spellings import get_spellings
+from aggregator.people.matching.name_tables import get_spellings
 from aggregator.people.tagger import current_gazetteer, tagger
 
 PEOPLE_TOML = """

@@ -7,8 +7,8 @@ import pytest
 
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.lost_stories import record_loss
+from aggregator.index.query.nodes import Everything
 from aggregator.pipeline.change_folder import LOCK_FILE, STATE_FILE, write_changes
-from aggregator.query.nodes import Everything
 from tests.support.power_cuts import FlushedDisk
 from tests.support.stories import day, make_story
 from tests.support.story_copy import export_all, export_changes, list_killed_exports, load_changes

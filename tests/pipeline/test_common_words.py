@@ -10,7 +10,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.index import Index, open_index
-from aggregator.pipeline.imports import import_files
+from aggregator.operations.importing.importer import import_files
 from aggregator.pipeline.run import Run
 from aggregator.search import common_words
 from aggregator.search.common_words import find_corrections

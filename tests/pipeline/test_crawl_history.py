@@ -1,7 +1,7 @@
 """The counts and timings of a crawl are stored in the index."""
 
 from aggregator.index import open_index
-from aggregator.operations import crawl_history
+from aggregator.pipeline.stats import history as crawl_history
 from tests.support.exchange import STORY_HTML
 from tests.support.mock_site import MockSite
 from tests.support.project import Project

@@ -11,10 +11,10 @@ from unittest.mock import Mock
 import pytest
 import time_machine
 
-from aggregator.archive.compaction import compact
-from aggregator.archive.runs import ArchiveWriter
 from aggregator.index import Index
 from aggregator.model import Page, Story
+from aggregator.pipeline.archive.compaction import compact
+from aggregator.pipeline.archive.runs import ArchiveWriter
 from aggregator.pipeline.edit_check import EditChecker
 from aggregator.pipeline.item import Item
 from aggregator.revisions.marks import story_marks

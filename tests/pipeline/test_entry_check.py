@@ -9,17 +9,17 @@ from html import escape
 import pytest
 import time_machine
 
-from aggregator.archive.runs import ArchiveWriter, read_records
 from aggregator.config import Config
+from aggregator.crawl.discovery.article import page_from_feed
+from aggregator.crawl.discovery.feeds import parse_feed
+from aggregator.crawl.discovery.sitemaps import parse_sitemap
 from aggregator.model import Page
+from aggregator.pipeline.archive.runs import ArchiveWriter, read_records
 from aggregator.pipeline.edit_check import EditChecker
-from aggregator.pipeline.identity import has_fetch
 from aggregator.pipeline.item import Item
+from aggregator.pipeline.posts.same_post import has_fetch
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.revisions.merge import merge_story
-from aggregator.spiders.discovery.article import page_from_feed
-from aggregator.spiders.discovery.feeds import parse_feed
-from aggregator.spiders.discovery.sitemaps import parse_sitemap
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 START = datetime(2026, 11, 23, tzinfo=UTC)

@@ -9,9 +9,9 @@ from datetime import timedelta
 
 import pytest
 
+from aggregator.crawl.pages.feed_exports import StoryCsvExporter
 from aggregator.model import Attribution, Claim, Edit, Evidence, Notice, Story, UnlinkedName
 from aggregator.pipeline import exports
-from aggregator.spiders.support.exports import StoryCsvExporter
 from tests.support.newsroom import NOON, make_full_story
 
 CREDIT = Attribution(outlet="Harbour Post", kind="insider", start=0, end=5, text="a baker")

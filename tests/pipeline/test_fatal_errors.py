@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.runs import DONE, INCOMING
 from tests.support.exchange import STORY_HTML
 from tests.support.mock_site import MockSite
 from tests.support.project import CommandResult, Project

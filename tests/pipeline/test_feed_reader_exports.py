@@ -1,6 +1,6 @@
 """The starred items that feed readers export."""
 
-from aggregator.pipeline.imports import parse_story
+from aggregator.operations.importing.importer import parse_story
 from tests.support.newsroom import NOON
 
 

@@ -15,8 +15,8 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, TakedownCache, save_takedown
-from aggregator.pipeline import imports
-from aggregator.pipeline.import_workers import RECORDS_WITHOUT_WORKERS, ImportWorkers
+from aggregator.operations.importing import importer as imports
+from aggregator.operations.importing.workers import RECORDS_WITHOUT_WORKERS, ImportWorkers
 from settings import READ_STAGES
 from tests.support.project import LONG_AGO, Project
 from tests.support.waiting import WAIT_LIMIT_S
@@ -44,7 +44,7 @@ from pathlib import Path
 
 from aggregator.config import Config
 from aggregator.index import open_index
-from aggregator.pipeline.imports import import_files
+from aggregator.operations.importing.importer import import_files
 
 print("started")
 index = open_index("embedded:index")

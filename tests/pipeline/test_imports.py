@@ -18,12 +18,13 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.happenings.promotions import detect_promotion
 from aggregator.index import Index
+from aggregator.index.query.nodes import Everything
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import Claim, Evidence, Story
-from aggregator.pipeline import exports, imports
-from aggregator.pipeline.import_values import MAX_LIST_CHARS, _parse_list, parse_authors, parse_language
-from aggregator.query.nodes import Everything
-from aggregator.text.opendocument import MIME_TYPE
+from aggregator.operations.importing import importer as imports
+from aggregator.operations.importing.values import MAX_LIST_CHARS, _parse_list, parse_authors, parse_language
+from aggregator.pipeline import exports
+from aggregator.utils.opendocument import MIME_TYPE
 from tests.support.newsroom import NOON, make_full_story
 
 SITE = "https://harbourpost.example"

@@ -3,10 +3,10 @@
 from contextlib import closing
 from datetime import UTC, datetime
 
+from aggregator.crawl.schedule.job_summary import summarise_output
+from aggregator.crawl.schedule.timing.history import JobHistory, JobRecord
 from aggregator.index import open_index
-from aggregator.schedule.timing.history import JobHistory, JobRecord
-from aggregator.schedule.work.summary import summarise_output
-from aggregator.store.lease import active_leases
+from aggregator.utils.store.lease import active_leases
 from tests.support.mock_site import MockSite
 from tests.support.project import Project, RunningCommand, wait_until
 from tests.support.waiting import WAIT_LIMIT_S

@@ -6,8 +6,8 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
+from aggregator.operations.importing.values import MAX_LIST_CHARS, parse_authors
 from aggregator.pipeline.batch import Batch
-from aggregator.pipeline.import_values import MAX_LIST_CHARS, parse_authors
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.writer import MAX_WAITING_BYTES, BatchedIndexWriter
 from tests.support.pages import make_page

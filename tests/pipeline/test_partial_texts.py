@@ -7,11 +7,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.config import Config
+from aggregator.crawl.discovery.feeds import parse_feed
 from aggregator.model import HEADLINE, Headline, Page
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.revisions.merge import merge_story
-from aggregator.spiders.discovery.feeds import parse_feed
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 URL, TITLE = "https://news.example/2026/nova-vale-buys-a-ferry", "Nova Vale buys a ferry and moves in"

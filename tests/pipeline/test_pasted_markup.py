@@ -5,11 +5,11 @@ from datetime import UTC, datetime
 import pytest
 
 from aggregator.model import Headline, Page
-from aggregator.pipeline.import_values import parse_body, parse_title, parse_url
+from aggregator.operations.importing.values import parse_body, parse_title, parse_url
+from aggregator.operations.sites.url_input import NamedUrl, find_urls
 from aggregator.reading.headline import reading_from_headline
 from aggregator.reading.jsonld import plain_text
-from aggregator.sites.url_input import NamedUrl, find_urls
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 
 URL = "https://glint.example/news/ferry_(2026)?id=1&copy=2"
 

@@ -7,10 +7,10 @@ from unittest.mock import Mock
 
 import pytest
 
-from aggregator.archive import quarantine
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter, unfinished_files
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull
+from aggregator.pipeline.archive import quarantine
+from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter, unfinished_files
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.run import Run
 from tests.support.archive_runs import make_numbered_page

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from aggregator.fetch.content_signals import AI_INPUT, ContentSignal
 from aggregator.index import Index, open_index
 from aggregator.model import Page
-from aggregator.operations.publisher_signals import KIND, PublisherSignals
+from aggregator.pipeline.publisher_signals import KIND, PublisherSignals
 from tests.support.articles import make_article_html
 from tests.support.mock_site import MockSite
 from tests.support.project import Project

@@ -4,8 +4,8 @@ import pytest
 import time_machine
 
 from aggregator.config import Config
-from aggregator.pipeline import imports
-from aggregator.query.nodes import Everything
+from aggregator.index.query.nodes import Everything
+from aggregator.operations.importing import importer as imports
 
 
 @pytest.mark.usefixtures("small_gazetteer")

@@ -5,9 +5,9 @@ from datetime import timedelta
 
 import pytest
 
-from aggregator.archive import runs
+from aggregator.index.query.visibility import ALL_STORED
+from aggregator.pipeline.archive import runs
 from aggregator.pipeline.reprocess.replay import replay
-from aggregator.query.visibility import ALL_STORED
 from aggregator.revisions.marks import story_marks
 from tests.support import inline_crawl
 from tests.support.changing_outlet import ChangingOutlet

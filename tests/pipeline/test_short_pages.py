@@ -4,7 +4,7 @@ from collections import Counter
 
 from aggregator.cli.terminal.progress import site_lines
 from aggregator.model import HEADLINE
-from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline.stats.counts import CrawlCounts
 from tests.support.pages import BODY, PARAGRAPHS, make_article
 
 BRIEF = "Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening."

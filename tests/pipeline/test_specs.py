@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.crawl.discovery.site import Site
 from aggregator.errors import BadSetting
 from aggregator.pipeline.specs import Spec, describe_spiders, load_spiders
-from aggregator.spiders.discovery.site import Site
 
 SHIPPED = ("aggregator.spiders",)
 

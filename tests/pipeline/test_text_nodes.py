@@ -2,7 +2,7 @@
 
 import pytest
 
-from aggregator.pipeline.import_values import flatten_list
+from aggregator.operations.importing.values import flatten_list
 
 
 @pytest.mark.parametrize(

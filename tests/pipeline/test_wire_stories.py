@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.model import Story
-from aggregator.query.nodes import Everything
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.invented_events import InventedEvent, make_events
 from tests.support.mock_site import MockSite

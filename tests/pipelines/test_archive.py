@@ -1,5 +1,5 @@
-from aggregator.archive import runs
 from aggregator.config import Config
+from aggregator.pipeline.archive import runs
 from pipelines.archive import Archive
 from tests.support.pages import make_article, make_page
 from tests.support.stages import process_page

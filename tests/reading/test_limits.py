@@ -17,7 +17,7 @@ from aggregator.reading.body import nextjs
 from aggregator.reading.dates import dates, utc_offset
 from aggregator.reading.files import read_and_inflate
 from aggregator.reading.page import Reading
-from aggregator.text.date_parsing import parse_date
+from aggregator.utils.date_parsing import parse_date
 from tests.support.pages import make_article, make_page, utc
 
 TOO_DEEP = "[" * 100_000

@@ -4,12 +4,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from aggregator.crawl.discovery.feeds import parse_feed
 from aggregator.model import Page, Story
 from aggregator.reading import Reading
 from aggregator.reading.dates.dates import extract_dates
 from aggregator.reading.headline import reading_from_headline
 from aggregator.revisions.merge import merge_story
-from aggregator.spiders.discovery.feeds import parse_feed
 
 NOW = datetime(2026, 11, 5, 20, 10, tzinfo=UTC)
 URL = "https://quay.example/nova-vale-leaves"

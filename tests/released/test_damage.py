@@ -5,10 +5,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from aggregator.archive import runs
 from aggregator.index.pagelog import story_at
+from aggregator.operations.jobs.retag import retag_job
+from aggregator.pipeline.archive import runs
 from aggregator.pipeline.reprocess.replay import replay
-from aggregator.pipeline.reprocess.retag_job import retag_job
 from aggregator.revisions.marks import story_marks
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.state import load_bulletins

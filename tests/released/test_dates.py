@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
-from aggregator.query.local_days import HAS_DATE_ONLY
+from aggregator.index.query.local_days import HAS_DATE_ONLY
 
 
 @pytest.mark.parametrize("release", ["9409b2a", "cdef249", "fc63f2db", "23949fe2", "e062c98d"], indirect=True)

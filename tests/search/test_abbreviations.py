@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from aggregator.index import Index
-from aggregator.query.parser import parse
+from aggregator.index.query.parser import parse
 from aggregator.search.lookup import build_lookup
 from aggregator.search.titles import find_phrase
 from aggregator.watch.queries import parse_watch_query

@@ -10,7 +10,7 @@ import pytest
 from aggregator.index import open_index
 from aggregator.people import Tagger
 from aggregator.search.batch import index_stories, read_queries
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 from tests.support.searching import GAZETTEER
 
 

@@ -9,8 +9,8 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index import Hit, Index, IndexResponse, Search, open_index
 from aggregator.index.base import ClusterBucket
+from aggregator.index.query.fields import Lookup
 from aggregator.model import Story
-from aggregator.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest
 from aggregator.search.collapsing import MAX_QUERIES, MAX_REMEMBERED_EVENTS, MIN_SCORE_SHARE
 from tests.support.backends import BACKENDS, temporary_index

@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
+from aggregator.clusters.threads.records import record_merge
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import Between, Exact
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Exact
-from aggregator.ranking import current
-from aggregator.ranking.events import WeightedEvent
-from aggregator.ranking.variety import vary
-from aggregator.threads.records import record_merge
+from aggregator.search.ranking import current
+from aggregator.search.ranking.events import WeightedEvent
+from aggregator.search.ranking.variety import vary
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.paging import follow_pages
 from tests.support.searching import MILO, ZORA, Find, make_finder, result_ids

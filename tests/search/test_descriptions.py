@@ -5,12 +5,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from aggregator.query.fields import Lookup
-from aggregator.query.parser import parse
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.parser import parse
 from aggregator.search.descriptions import QueryDescriber
 from aggregator.search.meaning import Chip
 from aggregator.search.parsing import parse_with_time
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 19, 15, tzinfo=UTC))
 DESCRIBER = QueryDescriber(

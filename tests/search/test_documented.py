@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from aggregator.query.fields import FIELDS, ORIGINAL
-from aggregator.query.states import STATES
+from aggregator.index.query.fields import FIELDS, ORIGINAL
+from aggregator.index.query.states import STATES
 
 TEXT = (Path(__file__).parents[2] / "docs" / "query-reference.md").read_text(encoding="utf-8")
 

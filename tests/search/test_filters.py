@@ -4,7 +4,7 @@ from zoneinfo import ZoneInfo
 
 from aggregator.errors import UnknownPerson
 from aggregator.search.filters import Filters, resolve_filters
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.searching import GAZETTEER
 from tests.support.stories import day
 

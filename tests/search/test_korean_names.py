@@ -2,12 +2,12 @@
 
 import pytest
 
+from aggregator.index.query.parser import parse
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.query.parser import parse
 from aggregator.search.lookup import find_name
 from aggregator.search.untagged import count_untagged
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.scope import WatchScope
 from tests.support.backends import BACKENDS, open_filled_index

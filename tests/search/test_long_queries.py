@@ -9,16 +9,16 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.index.cursor import decode_cursor
-from aggregator.query import keyword_patterns
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import Exact, Words
-from aggregator.query.normalize import normalize_query
-from aggregator.query.parser import MAX_LISTED_NAMES, MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
-from aggregator.query.spellings import MAX_PHRASE_WORDS
+from aggregator.index.query import keyword_patterns
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import Exact, Words
+from aggregator.index.query.normalize import normalize_query
+from aggregator.index.query.parser import MAX_LISTED_NAMES, MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
+from aggregator.index.query.spellings import MAX_PHRASE_WORDS
 from aggregator.search.parsing import TypedQuery, find_typed_phrase, parse_user_query
 from aggregator.search.times import split_time
 from aggregator.search.titles import find_phrase
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.backends import put_and_group
 from tests.support.effort import measure_effort
 from tests.support.memory import allocating_less_than

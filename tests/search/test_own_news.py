@@ -7,8 +7,8 @@ import pytest
 
 from aggregator.index import Index, Search
 from aggregator.index.highlight import END, START
+from aggregator.index.query.nodes import Exact, all_of, any_of
 from aggregator.model import UnlinkedName
-from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.search.appearances import show_appearances
 from aggregator.search.lookup import find_name
 from tests.support.backends import BACKENDS, open_filled_index

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from aggregator.index import Index, Search, open_index
 from aggregator.index.base import FacetField
 from aggregator.index.copying import IndexCopier
+from aggregator.index.query.fields import FIELDS, Lookup
 from aggregator.model import Attribution, Story
-from aggregator.query.fields import FIELDS, Lookup
 from aggregator.search import Searcher, SearchRequest
 from tests.support.backends import temporary_server_index
 from tests.support.searching import GAZETTEER, KIT, MILO, STORIES, ZORA, result_ids

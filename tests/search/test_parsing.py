@@ -8,13 +8,13 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.index import Index, Search, open_index
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import And, Exact, Or, Words
-from aggregator.query.parser import parse
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import And, Exact, Or, Words
+from aggregator.index.query.parser import parse
 from aggregator.search.lookup import build_filters
 from aggregator.search.parsing import extract_outlet, parse_user_query, parse_with_time, parse_words
 from aggregator.search.sites import map_names_to_sites
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.searching import Find, make_finder, result_ids
 from tests.support.stories import unique_body

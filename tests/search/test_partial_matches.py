@@ -5,9 +5,9 @@ from collections.abc import Iterator
 import pytest
 
 from aggregator.index import Index, Search
+from aggregator.index.query.fields import Lookup
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest, SearchResult
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.stories import make_person, make_story

@@ -5,10 +5,10 @@ from contextlib import closing
 import pytest
 
 from aggregator.index import Search, open_index
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Correction, UnlinkedName
-from aggregator.query.nodes import Exact
 from aggregator.search.lookup import describe_unknown_names, find_name
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.query_warnings import query_warnings
 from tests.support.backends import BACKENDS, open_filled_index

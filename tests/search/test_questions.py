@@ -8,7 +8,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.index import Index, Search
-from aggregator.query.nodes import Exact
+from aggregator.index.query.nodes import Exact
 from aggregator.search.lookup import build_filters
 from aggregator.search.questions import find_question
 from tests.support.backends import BACKENDS, open_filled_index

@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from aggregator.index import Index, Search
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import Exact
-from aggregator.query.parser import parse
-from aggregator.query.site_addresses import PATH_NOTE
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.parser import parse
+from aggregator.index.query.site_addresses import PATH_NOTE
 from aggregator.search.lookup import build_lookup
 from aggregator.search.sites import (
     add_publishers,
@@ -18,7 +18,7 @@ from aggregator.search.sites import (
     name_from_docstring,
     store_site_names,
 )
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch import WatchQueryParser
 from tests.support.newsroom import make_full_story
 from tests.support.searching import GAZETTEER, make_finder

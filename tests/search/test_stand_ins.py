@@ -9,7 +9,7 @@ from aggregator.index import Index, Search
 from aggregator.model import Correction
 from aggregator.search import stand_ins
 from aggregator.search.analytics.timeline import count_over_time
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import make_finder, result_ids
 from tests.support.stories import day, make_story

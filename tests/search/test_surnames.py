@@ -10,7 +10,7 @@ from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry, Group
 from aggregator.search import Searcher, SearchRequest
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch import WatchQueryParser
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import result_ids

@@ -5,7 +5,7 @@ from contextlib import closing
 import pytest
 
 from aggregator.index import open_index
-from aggregator.ranking.turning_points import MAX_TURNING_POINTS
+from aggregator.search.ranking.turning_points import MAX_TURNING_POINTS
 from aggregator.search.threads import get_thread
 from tests.support.backends import put_and_group
 from tests.support.stories import day

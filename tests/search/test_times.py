@@ -5,11 +5,11 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import And, Between, Exact, Node, Not, Or, Words
-from aggregator.query.parser import parse
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import And, Between, Exact, Node, Not, Or, Words
+from aggregator.index.query.parser import parse
 from aggregator.search.parsing import parse_with_time
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 19, 15, tzinfo=UTC))  # a Thursday
 

@@ -6,12 +6,12 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.index import Index, Search
-from aggregator.query.nodes import Between
-from aggregator.report import build_report, render_text
-from aggregator.report.building import UnknownName, find_unknown_name
+from aggregator.index.query.nodes import Between
 from aggregator.search.lookup import describe_unknown_names, find_name
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch import Watch, WatchQueryParser
+from aggregator.watch.report import build_report, render_text
+from aggregator.watch.report.building import UnknownName, find_unknown_name
 from aggregator.watch.reports import weekly_report
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER, ZORA, Find, result_ids

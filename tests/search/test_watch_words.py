@@ -7,15 +7,15 @@ from contextlib import closing
 import pytest
 
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.analysis import stem
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.senses import DATA, find_sense
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.query.analysis import stem
-from aggregator.query.nodes import Exact
-from aggregator.query.senses import DATA, find_sense
 from aggregator.search.lookup import build_lookup, resolve_names
+from aggregator.search.name_recognition import NameRecogniser
 from aggregator.search.name_titles import find_titles
-from aggregator.search.names import NameRecogniser
-from aggregator.text.wordlists import read_list
+from aggregator.utils.wordlists import read_list
 from aggregator.watch.queries import parse_watch_query
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER, KIT, MILO, ZORA, Find, result_ids

@@ -5,9 +5,9 @@ from unittest.mock import Mock
 import pytest
 
 from aggregator.index import Index, Search
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import Words
-from aggregator.query.parser import MAX_QUERY_CHARS, MAX_TERMS
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import Words
+from aggregator.index.query.parser import MAX_QUERY_CHARS, MAX_TERMS
 from aggregator.search import SearchRequest
 from aggregator.search.collapsing import MAX_QUERIES, EventCollapser
 from aggregator.search.parsing import parse_user_query

@@ -16,7 +16,7 @@ from aggregator.demo.spiders.glimmer import Glimmer
 from aggregator.demo.spiders.scoopster import Scoopster
 from aggregator.errors import IndexUnavailable
 from aggregator.model import PageRecord
-from aggregator.operations.site_status import site_status
+from aggregator.pipeline.stats.site_status import site_status
 from aggregator.spiders.base import MAX_QUEUED_REQUESTS, NewsSpider
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.forbidden_targets import FORBIDDEN_PORT

@@ -10,11 +10,11 @@ from scrapy import signals
 from scrapy.http import Response
 
 from aggregator.config import Config
+from aggregator.crawl.discovery import sitemaps
+from aggregator.crawl.pages.single_fetch import PageUnavailable
+from aggregator.operations.sites.check import SiteCheck, SiteChecker
 from aggregator.pipeline.run import Run
-from aggregator.sites.check import SiteCheck, SiteChecker
 from aggregator.spiders import base
-from aggregator.spiders.discovery import sitemaps
-from aggregator.spiders.support.visit import PageUnavailable
 from tests.support.inline_crawl import inline_workers
 from tests.support.pages import make_page
 from tests.support.stories import START, make_page_record

@@ -6,10 +6,10 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from aggregator.config import Config
+from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.operations.health import check_health
-from aggregator.query.nodes import Everything
-from aggregator.schedule.timing.plan import Plan
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches
 from tests.support.crawl_runner import CrawlRunner

@@ -2,7 +2,7 @@
 
 import pytest
 
-from aggregator.archive import runs
+from aggregator.pipeline.archive import runs
 from tests.support.mock_site import MockResponse
 from tests.support.paged_story import PATH, make_html, make_paragraphs
 from tests.support.project import Project
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.slow
 SECOND = f"{PATH}?page=2"
 FIRST_TEXTS = make_paragraphs(1) + make_paragraphs(5)  # too much of the story to pass for a teaser
 ALL_TEXTS = FIRST_TEXTS + make_paragraphs(2)
-IGNORE_LINKS = "from aggregator.spiders.discovery import pagination\npagination.find_page_link = lambda *_: None\n"
+IGNORE_LINKS = "from aggregator.crawl.discovery import pagination\npagination.find_page_link = lambda *_: None\n"
 
 
 @pytest.fixture

@@ -6,11 +6,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.cli.terminal.progress import site_lines
+from aggregator.crawl.discovery.pagination import MAX_PAGES
 from aggregator.index import open_index
 from aggregator.index.pagelog import story_at
 from aggregator.revisions.marks import story_marks
 from aggregator.revisions.merge import all_revisions
-from aggregator.spiders.discovery.pagination import MAX_PAGES
 from settings import ITEM_PIPELINES
 from tests.support.mock_site import MockResponse
 from tests.support.paged_story import PATH, make_html, make_paragraphs

@@ -3,10 +3,10 @@
 from contextlib import closing
 from datetime import timedelta
 
+from aggregator.crawl.discovery.site import Source
+from aggregator.crawl.discovery.state import MAX_EARLIER_GAPS, DiscoveryState
 from aggregator.index import open_index
 from aggregator.index.poll_history import PollHistory, load_poll_histories
-from aggregator.spiders.discovery.site import Source
-from aggregator.spiders.discovery.state import MAX_EARLIER_GAPS, DiscoveryState
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_site import MockResponse, MockSite
 from tests.support.newsroom import NOON

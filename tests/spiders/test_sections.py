@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.config import Config
+from aggregator.crawl.pages.linked_outlets import OtherOutlets
 from aggregator.spiders.base import NewsSpider
-from aggregator.spiders.support.outlets import OtherOutlets
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_blog import Post, declare_feed, publish
 from tests.support.mock_site import MockResponse, MockSite

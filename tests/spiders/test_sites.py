@@ -10,7 +10,7 @@ import aggregator.demo.spiders
 import aggregator.spiders
 from aggregator.demo.spiders.base import DemoSpider
 from aggregator.spiders.base import NewsSpider
-from aggregator.text.urls import site_of
+from aggregator.utils.urls import site_of
 
 
 def list_spiders(package: object) -> list[type[NewsSpider]]:

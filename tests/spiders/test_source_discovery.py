@@ -5,9 +5,9 @@ from email.utils import format_datetime
 
 import pytest
 
+from aggregator.crawl.discovery.site import Source
+from aggregator.crawl.discovery.state import DiscoveryState
 from aggregator.index import open_index
-from aggregator.spiders.discovery.site import Source
-from aggregator.spiders.discovery.state import DiscoveryState
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_site import MockResponse, MockSite
 

@@ -5,8 +5,8 @@ from itertools import pairwise
 
 import pytest
 
-from aggregator.spiders.discovery.pagination import MAX_PAGES
-from aggregator.spiders.discovery.sitemaps import MAX_BYTES, MAX_SITEMAPS
+from aggregator.crawl.discovery.pagination import MAX_PAGES
+from aggregator.crawl.discovery.sitemaps import MAX_BYTES, MAX_SITEMAPS
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.exchange import XML, Exchange
 from tests.support.hostile_routes import ROUTES

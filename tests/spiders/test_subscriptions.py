@@ -7,13 +7,13 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from aggregator.archive import runs
 from aggregator.config import Config
+from aggregator.crawl.pages.linked_outlets import OtherOutlets
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.operations.health.stale import check_stale_sources
-from aggregator.query.nodes import Everything
+from aggregator.pipeline.archive import runs
 from aggregator.spiders.base import NewsSpider
-from aggregator.spiders.support.outlets import OtherOutlets
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_blog import FULL_PIPELINE, Post, add_rss_feed, declare_feed, publish
 from tests.support.mock_site import MockResponse, MockSite

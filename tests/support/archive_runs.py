@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from aggregator.archive.runs import DONE, ArchiveWriter, list_files
 from aggregator.model import Page
+from aggregator.pipeline.archive.runs import DONE, ArchiveWriter, list_files
 
 FETCHED = datetime(2026, 11, 23, 8, 30, 15, 123456, tzinfo=UTC)
 

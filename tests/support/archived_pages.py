@@ -4,11 +4,11 @@ from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from aggregator.archive.runs import ArchiveWriter
 from aggregator.config import Config
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.model import Page, Story
-from aggregator.query.nodes import Everything
+from aggregator.pipeline.archive.runs import ArchiveWriter
 
 FETCHED = datetime(2026, 11, 23, 12, tzinfo=UTC)
 

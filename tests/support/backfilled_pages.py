@@ -8,9 +8,9 @@ from datetime import UTC, datetime, timedelta
 from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
-from aggregator.pipeline.backfill import needs_fetch
+from aggregator.pipeline.backfill_pages import needs_fetch
 from aggregator.pipeline.reprocess.replay import replay
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 from tests.support.archived_pages import FETCHED, write_unfinished_file
 from tests.support.changing_outlet import ChangingOutlet
 from tests.support.inline_crawl import inline_workers

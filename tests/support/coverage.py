@@ -5,7 +5,7 @@ from typing import Any
 
 from aggregator.attribution import Attributor
 from aggregator.model import Attribution, Story
-from aggregator.text.urls import canonical, site_of, story_id
+from aggregator.utils.urls import canonical, site_of, story_id
 from tests.support.stories import make_story
 
 NOON = datetime(2026, 11, 20, 12, tzinfo=UTC)

@@ -21,9 +21,9 @@ from aggregator.drops import EmptyPage
 from aggregator.errors import AggregatorError
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
-from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline import site_details
 from aggregator.pipeline.run import Run
+from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, Stage
 from tests.support.reactor_process import capture_warnings

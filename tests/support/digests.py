@@ -9,8 +9,8 @@ from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest import DigestStore, Edition, StoredDigest, compose, gather
 from aggregator.index import Index
 from aggregator.model import Claim, ClaimStatus, Evidence, EvidenceLabel, Span, Story, UnlinkedName
-from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile
-from aggregator.text.days import Clock
+from aggregator.search.ranking.reader import DEFAULT_READER, ReaderProfile
+from aggregator.utils.days import Clock
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import make_named_person, unique_body
 

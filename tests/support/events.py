@@ -1,6 +1,6 @@
 """Weighted events without stories."""
 
-from aggregator.ranking.events import WeightedEvent
+from aggregator.search.ranking.events import WeightedEvent
 
 
 def make_weighted_event(

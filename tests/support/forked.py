@@ -32,7 +32,7 @@ from typing import IO, NoReturn
 from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[2]
-PRELOADED_PACKAGES = ("cli", "fetch", "index", "pipeline", "search", "reading", "spiders", "schedule")  # 1.4 s of CPU
+PRELOADED_PACKAGES = ("cli", "fetch", "index", "pipeline", "search", "reading", "spiders", "crawl")  # 1.4 s of CPU
 EXTRA_MODULES = ("aggregator.fetch.browser.", "aggregator.index.elastic.opensearch")  # they need optional libraries
 PROJECT_MODULES = ("settings", "pipelines", "aggregator.pipeline.workers.preload")  # differ between commands
 WORKER_COMMANDS = ("archive", "replay", "read", "demo")  # commands that start their workers with a fork server

@@ -14,7 +14,7 @@ from pathlib import Path
 from aggregator.errors import AggregatorError, IndexUnavailable
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
-from aggregator.query.nodes import Words
+from aggregator.index.query.nodes import Words
 from tests.support.stories import make_story
 
 ROOT = Path(__file__).parents[2]

@@ -13,22 +13,22 @@ from uuid import uuid4
 
 import time_machine
 
-from aggregator.archive import runs
-from aggregator.archive.compaction import compact
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.index.pagelog import story_at
+from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown, page_urls
 from aggregator.model import HEADLINE, Story
 from aggregator.operations.corrections.corrector import Corrector
+from aggregator.operations.importing.importer import import_files
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people.tagger import current_gazetteer
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.exports import json_lines
-from aggregator.pipeline.imports import import_files
 from aggregator.pipeline.reprocess.replay import replay
-from aggregator.query.visibility import ALL_STORED
 from aggregator.revisions.marks import story_marks
-from aggregator.text.urls import canonical
+from aggregator.utils.urls import canonical
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.bulletin import Alert
 from aggregator.watch.checks import check_watches

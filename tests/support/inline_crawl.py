@@ -18,11 +18,11 @@ from scrapy.spidermiddlewares.httperror import HttpError
 from twisted.python.failure import Failure
 
 from aggregator.config import Config
+from aggregator.crawl.launch import replay_unfinished
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, open_configured_index
 from aggregator.pipeline import edit_check, writer
 from aggregator.pipeline import run as run_module
-from aggregator.pipeline.crawl import replay_unfinished
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.spider_values.collecting import collect_values

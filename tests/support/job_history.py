@@ -2,8 +2,8 @@
 
 from datetime import datetime
 
+from aggregator.crawl.schedule.timing.history import JobHistory
 from aggregator.index import Index
-from aggregator.schedule.timing.history import JobHistory
 
 
 def record_job_run(index: Index, job: str, when: datetime, *, failed: bool = False) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from aggregator.channels import parse_channel
 from aggregator.config import Config
-from aggregator.schedule.work.digests import write_and_send
+from aggregator.operations.jobs.digests import write_and_send
 from aggregator.watch.digests import DigestService
 from aggregator.watch.skipping import skip_news
 from tests.support import inline_crawl

@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from aggregator.archive.runs import QUARANTINE, ArchiveWriter
 from aggregator.index import Index, open_index
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.crawl_history import CallStats, PipelineTimings, record_run
 from aggregator.operations.health import Incident, incident
 from aggregator.operations.metrics import MetricsExporter
+from aggregator.pipeline.archive.runs import QUARANTINE, ArchiveWriter
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.history import CallStats, PipelineTimings, record_run
 from tests.support.archive_runs import make_numbered_page
 from tests.support.newsroom import NOON, make_full_story
 

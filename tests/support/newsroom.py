@@ -7,7 +7,7 @@ from typing import Any
 from aggregator.clusters.duplicates import text_keys
 from aggregator.model import Story, TaggedPerson, UnlinkedName
 from aggregator.reading.extract import text_hash
-from aggregator.text.urls import canonical, story_id
+from aggregator.utils.urls import canonical, story_id
 from tests.support.stories import make_story
 
 PEOPLE = """

@@ -12,12 +12,12 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from aggregator.archive import runs
-from aggregator.archive.runs import INCOMING
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.model import PageRecord, Story
-from aggregator.query.nodes import Everything
-from aggregator.text.urls import canonical
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.runs import INCOMING
+from aggregator.utils.urls import canonical
 from tests.support.forked import ForkedProcess, make_python_path
 from tests.support.waiting import WAIT_LIMIT_S
 

@@ -9,7 +9,7 @@ from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Group, Relationship
 from aggregator.search import Searcher, SearchRequest, SearchResult
 from aggregator.search.lookup import build_lookup
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.stories import make_person, make_story
 
 PEOPLE = (

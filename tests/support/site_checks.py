@@ -13,8 +13,8 @@ from typing import Any
 
 import settings
 from aggregator.config import Config
-from aggregator.sites.check import SiteCheck, check_sites
-from aggregator.sites.inspection import SiteInspection, inspect_site
+from aggregator.operations.sites.check import SiteCheck, check_sites
+from aggregator.operations.sites.inspection import SiteInspection, inspect_site
 from aggregator.spiders.base import NewsSpider
 from tests.support import forked
 from tests.support.waiting import WAIT_LIMIT_S

@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 from aggregator.index import Index
 from aggregator.model import Story
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.crawl_history import record_crawl
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.history import record_crawl
 from tests.support.newsroom import make_full_story
 from tests.support.stories import unique_body
 

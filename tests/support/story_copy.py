@@ -12,10 +12,10 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index import Index
+from aggregator.index.query.nodes import Everything
 from aggregator.pipeline import exports
 from aggregator.pipeline.change_folder import ChangeFile, write_changes
 from aggregator.pipeline.export_changes import ChangeFormat
-from aggregator.query.nodes import Everything
 
 Rows = dict[str, dict[str, Any]]  # by story id
 

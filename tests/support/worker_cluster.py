@@ -14,20 +14,20 @@ from typing import Self
 
 import settings
 from aggregator.config import Config
+from aggregator.crawl.schedule import queue
+from aggregator.crawl.schedule.beat import KEY
+from aggregator.crawl.schedule.job import CRAWL
+from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, open_index
-from aggregator.query.nodes import Everything
-from aggregator.schedule import queue
-from aggregator.schedule.beat import KEY
-from aggregator.schedule.job import CRAWL
-from aggregator.schedule.timing.plan import Plan
-from aggregator.store.lease import active_leases
+from aggregator.index.query.nodes import Everything
+from aggregator.utils.store.lease import active_leases
 from tests.support.forked import ForkedProcess
 from tests.support.publishing_sites import PublishingSite, PublishingSites
 from tests.support.waiting import WAIT_LIMIT_S
 
 ROOT = Path(__file__).parents[2]
-SITECUSTOMIZE_DIR = ROOT / "tests" / "schedule" / "shared_clock"
+SITECUSTOMIZE_DIR = ROOT / "tests" / "crawl" / "schedule" / "shared_clock"
 START = datetime(2026, 11, 23, 5, tzinfo=UTC)  # a Monday
 QUEUE_LOST_AFTER_S = 15.0  # assume that the queue was lost if no queued job starts for this long
 POLL_S = 0.2

@@ -5,10 +5,10 @@ from datetime import timedelta
 
 from aggregator.config import Config
 from aggregator.index import Index
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
+from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.people.tagger import tagger
-from aggregator.pipeline.reprocess.retag_job import QueueRetagger
-from aggregator.query.nodes import Exact
 from tests.support.newsroom import NOON, ODALYS, make_full_story
 
 NICKNAME = "Merry Odalys"

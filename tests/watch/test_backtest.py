@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.index import Index
 from aggregator.index.base import MAX_BUCKETS
-from aggregator.query.nodes import Words
+from aggregator.index.query.nodes import Words
 from aggregator.watch.backtest import Backtest, backtest_last_week
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON

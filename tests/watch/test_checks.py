@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
+from aggregator.clusters.threads.records import record_merge
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index
 from aggregator.model import Absence, Notice, Story
-from aggregator.threads.records import record_merge
 from aggregator.watch import pause_watch, remove_watch, resume_watch
 from aggregator.watch.checks import check_watches, preview, send_test
 from aggregator.watch.state import ClaimedWatch

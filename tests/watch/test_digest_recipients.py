@@ -7,15 +7,15 @@ from random import Random
 import pytest
 
 from aggregator.channels import parse_channel
-from aggregator.errors import BadInput
-from aggregator.index import Index
-from aggregator.watch.digest_recipients import (
+from aggregator.digest.sending.recipients import (
     MAX_RECIPIENTS,
     add_recipients,
     load_recipients,
     remove_recipient,
     set_first_day,
 )
+from aggregator.errors import BadInput
+from aggregator.index import Index
 from aggregator.watch.skipping import skip_news
 from tests.support.durations import DAY, HOUR
 from tests.support.mail import Mailbox

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.clusters.dedupe.clusterer import Clusterer
 from aggregator.config import Config
-from aggregator.dedupe.clusterer import Clusterer
 from aggregator.index import Index
+from aggregator.index.query.nodes import Node
 from aggregator.model import Story
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.people import load
-from aggregator.query.nodes import Node
 from tests.support.durations import HOUR
 from tests.support.namesakes import EVENT, LATER
 from tests.support.newsroom import NOON, ODALYS, PEOPLE

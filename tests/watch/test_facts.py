@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.model import Revision
-from aggregator.watch.events import EventLoader
+from aggregator.watch.event_loader import EventLoader
 from aggregator.watch.facts import ReaderKnowledge, headline_fact, keys_to_store, short_id
 from tests.support.digests import with_evidence
 from tests.support.durations import HOUR

@@ -13,9 +13,9 @@ from aggregator.index import open_index
 from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Page, Story
+from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.pipeline.edit_check import EditChecker
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.reprocess.retag_job import QueueRetagger
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import NOON

@@ -5,11 +5,11 @@ import pytest
 from aggregator.config import Config
 from aggregator.digest import render
 from aggregator.model import HEADLINE, Attribution
-from aggregator.programs.assistants import AssistantTools
-from aggregator.programs.news import NewsIndex
+from aggregator.python_api.mcp_server import AssistantTools
+from aggregator.python_api.news import NewsIndex
 from aggregator.search.analytics.hot_clusters import load_cluster
+from aggregator.search.context import AppContext
 from aggregator.search.sites import find_outlet_names, load_outlets, store_site_names
-from aggregator.service.context import AppContext
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON
 from tests.support.overnight import CLAIM, make_report

@@ -13,9 +13,9 @@ from aggregator.digest.edits import DigestEdits, update_edits
 from aggregator.index.takedowns import Takedown
 from aggregator.model import Story
 from aggregator.operations.corrections.corrector import Corrector
+from aggregator.operations.jobs.digests import write_html
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
-from aggregator.schedule.work.digests import write_html
 from aggregator.watch import Watch
 from aggregator.watch.digests import DigestService
 from tests.support.durations import DAY, HOUR

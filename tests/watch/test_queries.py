@@ -7,7 +7,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.people import Gazetteer, load
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch import WatchQueryParser
 from tests.support.newsroom import NOON, PEOPLE, make_full_story
 from tests.support.stories import unique_body

@@ -5,7 +5,7 @@ import pytest
 from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Entry
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.query_warnings import query_warnings
 from tests.support.newsroom import NOON, make_full_story

@@ -9,7 +9,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.index import Index, open_index
-from aggregator.schedule.work.digests import NotSent, write_and_send
+from aggregator.operations.jobs.digests import NotSent, write_and_send
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.checks import preview
 from aggregator.watch.chosen_people import list_chosen

@@ -2,7 +2,7 @@
 
 import pytest
 
-from aggregator.store import change_log
+from aggregator.index import audit_log as change_log
 from aggregator.watch.sharing import log_watch_change, revoke_watches
 from tests.support.newsroom import NOON
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from aggregator.query.nodes import Words
+from aggregator.index.query.nodes import Words
 from aggregator.watch import Watch, backtest
 from aggregator.watch.backtest import simulate_last_week
 from tests.support.durations import DAY, HOUR, MINUTE

@@ -6,13 +6,13 @@ from datetime import UTC, datetime
 import pytest
 
 from aggregator.channels import ChatItem
+from aggregator.crawl.schedule.people_changes import RETAG, queue_people_changes
 from aggregator.errors import BadSetting
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task, list_tasks
+from aggregator.operations.jobs.retag import QueueRetagger
+from aggregator.operations.jobs.tag_finisher import TagFinisher
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
-from aggregator.pipeline.reprocess.retag_job import QueueRetagger
-from aggregator.pipeline.reprocess.tag_finisher import TagFinisher
-from aggregator.schedule.people_changes import RETAG, queue_people_changes
-from aggregator.store.lease import LeaseHolder, LeaseManager
+from aggregator.utils.store.lease import LeaseHolder, LeaseManager
 from aggregator.watch.checks import CheckContext, check_watches
 from aggregator.watch.store import get_watch
 from aggregator.watch.tag_wait import MAX_WAIT, add_tag_warning

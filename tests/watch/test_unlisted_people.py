@@ -2,8 +2,8 @@
 
 import pytest
 
+from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.model import Role, Story, UnlinkedName
-from aggregator.query.unknown_names import match_unknown_name
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.urgency import RatedStory, choose_urgent
 from tests.support.durations import DAY, MINUTE

@@ -5,10 +5,10 @@ from unittest.mock import Mock
 
 import pytest
 
+from aggregator.index.query.nodes import Exact, Words
 from aggregator.model import Evidence, EvidenceLabel
-from aggregator.query.nodes import Exact, Words
 from aggregator.watch.bulletin import AlertHistory
-from aggregator.watch.events import AnalysedEvent
+from aggregator.watch.event_loader import AnalysedEvent
 from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.rendering import render_bulletin
 from aggregator.watch.scope import WatchScope

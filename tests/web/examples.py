@@ -25,8 +25,8 @@ from aggregator.index import Index, open_index
 from aggregator.model import Page, Story
 from aggregator.people import load
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.service.context import AppContext
-from aggregator.text.days import Clock
+from aggregator.search.context import AppContext
+from aggregator.utils.days import Clock
 from aggregator.web.api.responses import FILE
 from aggregator.web.requests import api_keys
 from tests.support.demo_client import NOW, STORY_PATHS

@@ -11,7 +11,7 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.operations.metrics import MetricsExporter
 from aggregator.people import Gazetteer
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from tests.support.prometheus import parse_metrics
 from tests.support.web import NOW, make_app_from_context, make_web_gazetteer
 

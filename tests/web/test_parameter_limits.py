@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from starlette.testclient import TestClient
 
-from aggregator.query.parser import MAX_QUERY_CHARS
+from aggregator.index.query.parser import MAX_QUERY_CHARS
 from aggregator.web.manage.watch_edits import read_original
 from aggregator.web.requests.forms import SubmittedForm
 from aggregator.web.views.languages import MAX_HEADER_CHARS, accepted_languages

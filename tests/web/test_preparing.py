@@ -9,8 +9,8 @@ import pytest
 from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
-from aggregator.service.cache import ResultCache
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
+from aggregator.search.result_cache import ResultCache
 from aggregator.web import preparing
 from aggregator.web.preparing import MAX_DELAY_S, MAX_PAGES, POLL_S, READING_S, PagePreparer
 from tests.support.newsroom import make_full_story

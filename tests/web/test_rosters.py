@@ -9,7 +9,7 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.people.gazetteer.entry import Roster
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.feed import current_feed_path
 from tests.support.forms import FormUser, get_only_watch

@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 WORD_LISTS = read_sections(Path(__file__).with_name("data") / "words.txt")
 

@@ -8,7 +8,7 @@ from aggregator.cli.arguments.completion import complete_site
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.config import Config
 from aggregator.index import Search, open_configured_index
-from aggregator.query.nodes import all_of
+from aggregator.index.query.nodes import all_of
 from aggregator.search.lookup import build_filters
 
 MINUS = "\N{MINUS SIGN}"  # the query parser accepts it for a hyphen, and the option parser ignores it

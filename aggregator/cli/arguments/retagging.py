@@ -5,11 +5,11 @@ from functools import partial
 
 from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
+from aggregator.crawl.schedule.people_changes import RETAG
 from aggregator.index import Index
-from aggregator.pipeline.reprocess.retag_job import MORE_WAITING, retag_job
-from aggregator.schedule.people_changes import RETAG
-from aggregator.schedule.work.maintenance import run_job
-from aggregator.store.lease import LeaseHeld
+from aggregator.operations.jobs.maintenance import run_job
+from aggregator.operations.jobs.retag import MORE_WAITING, retag_job
+from aggregator.utils.store.lease import LeaseHeld
 
 FOREGROUND_LIMIT_S = 15.0
 

@@ -9,12 +9,12 @@ from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.index import Index, Search
 from aggregator.index.base import FacetField
-from aggregator.query.fields import Lookup
-from aggregator.query.nodes import Between, Node
+from aggregator.index.query.fields import Lookup
+from aggregator.index.query.nodes import Between, Node
 from aggregator.search import lookup as search_lookup
 from aggregator.search.filters import Filters, resolve_filters
 from aggregator.search.rosters import with_rosters
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 
 _LISTED_FIELDS: tuple[FacetField, ...] = ("site", "author", "language")  # an empty result lists their stored values
 

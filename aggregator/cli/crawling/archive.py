@@ -17,14 +17,14 @@ from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.formatting import format_size, pluralize
 from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
+from aggregator.crawl.launch import select_sites, site_names
+from aggregator.crawl.web_archives.cc_news import RETRIES, SERVER, CcNewsPeriod
+from aggregator.crawl.web_archives.importer import ArchiveImporter, ArchiveReport
 from aggregator.errors import BadInput, ForbiddenAddress
 from aggregator.fetch.download import DEFAULT_RETRIES, DownloadFailed
 from aggregator.index import Index, open_configured_index
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.pipeline.crawl import select_sites, site_names
-from aggregator.pipeline.history.cc_news import RETRIES, SERVER, CcNewsPeriod
-from aggregator.pipeline.history.importer import ArchiveImporter, ArchiveReport
-from aggregator.text.printable import sanitize
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.utils.printable import sanitize
 
 MAX_LISTED_SITES = 30
 OTHER_SITES = "(others)"

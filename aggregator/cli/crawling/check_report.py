@@ -7,9 +7,9 @@ import typer
 from aggregator.cli.terminal import progress
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.digest.excerpt import excerpt
-from aggregator.operations.site_summary import format_state
-from aggregator.sites.check import SiteCheck
-from aggregator.text.printable import sanitize
+from aggregator.operations.sites.check import SiteCheck
+from aggregator.pipeline.stats.site_summary import format_state
+from aggregator.utils.printable import sanitize
 
 
 def print_check_line(result: SiteCheck) -> None:

@@ -24,8 +24,8 @@ from aggregator.demo import project
 from aggregator.demo.outlets import DemoOutlets
 from aggregator.demo.ports import first_port, free_port
 from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
-from aggregator.digest.picture import open_picture_cache
-from aggregator.query.nodes import Everything
+from aggregator.fetch.pictures import open_picture_cache
+from aggregator.index.query.nodes import Everything
 
 CELEBRITY = "Odessa Quill"  # the fictional celebrity with the most stories
 COUPLE = "Marlessa"

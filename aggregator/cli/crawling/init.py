@@ -17,9 +17,9 @@ from aggregator.errors import BadInput
 from aggregator.fetch.identity import user_agent
 from aggregator.index.elastic.address import ElasticAddress
 from aggregator.index.open import is_server_address
-from aggregator.sites.catalogue import load_news_spiders
-from aggregator.text.files import flush_tree, report_write_errors
-from aggregator.text.machine_zone import describe_zone_mismatch
+from aggregator.operations.sites.catalogue import load_news_spiders
+from aggregator.utils.files import flush_tree, report_write_errors
+from aggregator.utils.machine_zone import describe_zone_mismatch
 from aggregator.watch.hours import normalise_timezone
 
 if TYPE_CHECKING:  # imports Scrapy

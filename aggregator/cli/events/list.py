@@ -20,18 +20,18 @@ from aggregator.cli.terminal.formatting import (
 from aggregator.cli.terminal.output import print_lines, print_message, spinner, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
+from aggregator.index.query.nodes import all_of
+from aggregator.index.query.periods import find_period, is_long
 from aggregator.model import Cluster, to_dict
-from aggregator.query.nodes import all_of
-from aggregator.query.periods import find_period, is_long
-from aggregator.ranking.caveat_reading import read_caveats_by_id
-from aggregator.ranking.caveats import Caveats
-from aggregator.ranking.events import NOT_WITHDRAWN, find_top_event_ids
-from aggregator.ranking.past.order import find_top_headlines
 from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, load_cluster_under, regroup
+from aggregator.search.ranking.caveat_reading import read_caveats_by_id
+from aggregator.search.ranking.caveats import Caveats
+from aggregator.search.ranking.events import NOT_WITHDRAWN, find_top_event_ids
+from aggregator.search.ranking.past.order import find_top_headlines
 from aggregator.search.sites import load_site_names
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 MAX_LIMIT = 200
 MAX_PEOPLE = 3  # listed per event

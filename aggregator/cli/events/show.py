@@ -14,21 +14,21 @@ from aggregator.cli.terminal.caveats import format_caveats
 from aggregator.cli.terminal.formatting import add_row, format_shown_label, format_time, make_table
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
-from aggregator.clusters.citations import group_shown_citations
-from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
-from aggregator.clusters.coverage.mermaid import mermaid
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Story, to_dict
-from aggregator.query.nodes import Exact
-from aggregator.ranking.caveat_reading import read_headline_caveats
-from aggregator.ranking.caveats import Caveats
-from aggregator.ranking.describe import choose_headline
+from aggregator.search.coverage import Coverage, TimelineEntry, analyse_coverage
+from aggregator.search.coverage.citations import group_shown_citations
+from aggregator.search.coverage.mermaid import mermaid
+from aggregator.search.ranking.caveat_reading import read_headline_caveats
+from aggregator.search.ranking.caveats import Caveats
+from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.sites import add_publishers, load_site_names
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 MAX_STORIES = 500  # only the oldest are analysed; this many already take seconds
 

@@ -18,13 +18,13 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import thread_corrections
 from aggregator.model import Thread, ThreadEvent, to_dict
-from aggregator.ranking.caveat_reading import read_caveats_by_id
-from aggregator.ranking.caveats import Caveats
+from aggregator.search.ranking.caveat_reading import read_caveats_by_id
+from aggregator.search.ranking.caveats import Caveats
 from aggregator.search.sites import load_site_names
 from aggregator.search.threads import find_threads, get_thread
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 MAX_LIMIT = 200
 ThreadId = Annotated[str, typer.Argument(metavar="THREAD", help="The id of a thread, as `threads list` shows it.")]

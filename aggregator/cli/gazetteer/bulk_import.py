@@ -20,7 +20,7 @@ from aggregator.people.gazetteer.imports.foreign import QUERY
 from aggregator.people.gazetteer.imports.importing import ImportReport, SkipReason
 from aggregator.people.gazetteer.imports.intake import import_people, import_roster
 from aggregator.people.gazetteer.imports.stage_names import AliasNeed
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 ADVICE = {
     SkipReason.ONE_WORD: " (a single word; give an occupation such as actor or singer, or use `aggregator people add`)",

@@ -15,9 +15,9 @@ from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.operations import AddCompanions
 from aggregator.search.analytics.companions import Companion, CompanionReport, find_companions, frequent_companions
-from aggregator.text import jsonlines
-from aggregator.text.counts import sparkline
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.counts import sparkline
+from aggregator.utils.days import Clock
 
 MAX_LIMIT = 200
 

@@ -19,9 +19,9 @@ from aggregator.errors import BadGazetteer, BadInput
 from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.search.analytics.newcomers import Proposal, Proposals, reason
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 MAX_LIMIT = 1000
 

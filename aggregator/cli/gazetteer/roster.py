@@ -22,9 +22,9 @@ from aggregator.people.gazetteer.rosters import (
     normalize_roster_name,
     require_members,
 )
-from aggregator.report.subjects import find_named_group
-from aggregator.text.counts import pluralize
-from aggregator.text.printable import sanitize
+from aggregator.utils.counts import pluralize
+from aggregator.utils.printable import sanitize
+from aggregator.watch.report.subjects import find_named_group
 
 
 def roster_command(

@@ -17,9 +17,9 @@ from aggregator.operations.corrections.spellings import MatchedSpelling, Removal
 from aggregator.people.gazetteer.changes.operations import SetSpellings
 from aggregator.people.gazetteer.spelling_rules import SpellingRule
 from aggregator.people.spelling.fold import key
-from aggregator.text import jsonlines
-from aggregator.text.counts import pluralize
-from aggregator.text.printable import sanitize
+from aggregator.utils import jsonlines
+from aggregator.utils.counts import pluralize
+from aggregator.utils.printable import sanitize
 
 MAX_PRINTED_EXAMPLES = 10
 _USE_NOTES = {"on": "", "not-alone": " (counts only with another spelling)", "off": " (switched off)"}

@@ -12,7 +12,7 @@ from aggregator.cli.gazetteer.edit import ExistingPerson, Reason, apply_change, 
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.people.gazetteer.changes.operations import SetItem
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 
 def sync_command(
@@ -40,9 +40,9 @@ def sync_command(
         aggregator people sync "Kim Kardashian"
     """
     # These import Scrapy and the index, which the other subcommands don't need.
+    from aggregator.operations.jobs.wikidata import find_indexed_people
     from aggregator.people.wikidata.client import API_URL, WikidataClient
     from aggregator.people.wikidata.sync import sync_people
-    from aggregator.schedule.work.wikidata import find_indexed_people
 
     config = Config.load()
     client = WikidataClient(config, url or API_URL)

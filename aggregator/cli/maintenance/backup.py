@@ -16,7 +16,7 @@ from aggregator.cli.terminal.output import print_lines, print_message, spinner
 from aggregator.config import Config, project
 from aggregator.errors import BadInput
 from aggregator.operations import backup as backups
-from aggregator.text.counts import pluralize
+from aggregator.utils.counts import pluralize
 
 
 def make_backup(

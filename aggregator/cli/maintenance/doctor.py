@@ -5,8 +5,8 @@ from rich.text import Text
 
 from aggregator.cli import exit_status
 from aggregator.cli.terminal.output import stdout_console
-from aggregator.pipeline.doctor import run_checks
-from aggregator.text.printable import sanitize
+from aggregator.operations.doctor import run_checks
+from aggregator.utils.printable import sanitize
 
 STYLES = {"ok": "green", "warn": "yellow", "bad": "bold red"}
 

@@ -17,24 +17,24 @@ from aggregator.cli.terminal.formatting import format_day, format_time, pluraliz
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
 from aggregator.cli.terminal.scan_progress import show_scans
 from aggregator.config import Config
+from aggregator.crawl.launch import site_names
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.visibility import including_hidden
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
 from aggregator.operations.takedown.forget import take_down
-from aggregator.operations.takedown.target import unblock_pages
 from aggregator.operations.takedown.unfinished import (
     delete_unfinished,
     find_unfinished_try,
     format_finishing_command,
     list_abandoned,
 )
-from aggregator.pipeline.crawl import site_names
 from aggregator.pipeline.project_sites import list_site_domains
-from aggregator.query.nodes import Exact
-from aggregator.query.visibility import including_hidden
-from aggregator.text import urls
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.pipeline.takedowns.target import unblock_pages
+from aggregator.utils import urls
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 
 def forget_stories(

@@ -11,7 +11,7 @@ from aggregator.cli.terminal.formatting import pluralize
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.model import to_dict
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 from aggregator.web.requests import api_keys
 
 app = typer.Typer(name="keys", no_args_is_help=True, help="Manage the API keys that allow write access.")

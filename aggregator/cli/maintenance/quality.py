@@ -14,8 +14,8 @@ from aggregator.cli.terminal.formatting import add_row
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.operations.health.quality import PAST_DAYS, RECENT_DAYS, SHARES, Quality, measure_quality
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
 
 
 def show_quality(

@@ -7,9 +7,6 @@ from typing import Annotated
 import typer
 from rich.console import Console
 
-from aggregator.archive import quarantine, runs
-from aggregator.archive.quarantine import QuarantinedPage
-from aggregator.archive.runs import QUARANTINE
 from aggregator.cli.arguments.options import DetailFormat, ListFormat, Verbose, Yes
 from aggregator.cli.arguments.project_index import print_empty_result
 from aggregator.cli.terminal import log, progress
@@ -18,12 +15,15 @@ from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.index import open_configured_index
-from aggregator.operations.crawl_history import end_empty_quarantines
+from aggregator.pipeline.archive import quarantine, runs
+from aggregator.pipeline.archive.quarantine import QuarantinedPage
+from aggregator.pipeline.archive.runs import QUARANTINE
 from aggregator.pipeline.reprocess.replay import replay as replay_files
+from aggregator.pipeline.stats.history import end_empty_quarantines
 from aggregator.reading import charset
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 MAX_PREVIEW_CHARS = 4000
 ID_HELP = "An id from `quarantine list`, or a prefix of one."

@@ -26,7 +26,7 @@ from aggregator.model import Story
 from aggregator.pipeline.workers.pool import ExplainedStory, ReaderPool
 from aggregator.reading import Note
 from aggregator.reading.files import PageInput
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 MAX_CELL_CHARS = 160  # a candidate such as the description can have thousands
 

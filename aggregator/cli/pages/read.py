@@ -20,8 +20,8 @@ from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.reading import files
 from aggregator.reading.files import PageInput
-from aggregator.text import jsonlines
-from aggregator.text.urls import BadUrl, canonical
+from aggregator.utils import jsonlines
+from aggregator.utils.urls import BadUrl, canonical
 
 STDIN = "-"
 
@@ -140,7 +140,7 @@ def _read_bytes(source: str, max_bytes: int) -> bytes:
 
 def _fetch_pages(config: Config, urls: Sequence[str]) -> dict[str, PageInput]:
     """Fetch the URLs as a crawl does. A page that cannot be fetched has an error instead."""
-    from aggregator.spiders.support import visit  # imports Scrapy
+    from aggregator.crawl.pages import single_fetch as visit  # imports Scrapy
 
     pages = {url: PageInput(url, url, None, "not fetched: interrupted") for url in urls}
 

@@ -7,8 +7,8 @@ import typer
 
 from aggregator.cli.terminal.output import print_lines
 from aggregator.errors import BadInput
-from aggregator.text import jsonlines
-from aggregator.text.urls import canonical
+from aggregator.utils import jsonlines
+from aggregator.utils.urls import canonical
 
 app = typer.Typer(name="urls", no_args_is_help=True)
 

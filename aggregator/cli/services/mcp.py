@@ -9,8 +9,8 @@ import typer
 from aggregator.cli.arguments.options import IndexAddress
 from aggregator.config import Config, project
 from aggregator.errors import BadInput
-from aggregator.programs.assistants import create_mcp_server
-from aggregator.programs.news import NewsIndex
+from aggregator.python_api.mcp_server import create_mcp_server
+from aggregator.python_api.news import NewsIndex
 
 
 def serve_mcp(

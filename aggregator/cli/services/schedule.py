@@ -9,14 +9,14 @@ from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.formatting import add_row, format_time, make_table, pluralize
 from aggregator.cli.terminal.output import print_lines, stdout_console
 from aggregator.config import Config
+from aggregator.crawl.launch import build_plan, check_fixed_schedules
+from aggregator.crawl.schedule.job import Job
+from aggregator.crawl.schedule.timing.history import JobHistory, JobRecord
+from aggregator.crawl.schedule.timing.lag import Lag
 from aggregator.index import Index
-from aggregator.operations.metrics.lag import Lag
-from aggregator.pipeline.crawl import build_plan, check_fixed_schedules
-from aggregator.schedule.job import Job
-from aggregator.schedule.timing.history import JobHistory, JobRecord
-from aggregator.store.lease import Lease, active_leases
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
+from aggregator.utils.store.lease import Lease, active_leases
 
 
 def show_schedule(output_format: ListFormat = "table") -> None:

@@ -18,9 +18,9 @@ from aggregator.people import Tagger
 from aggregator.search import Searcher, SearchRequest
 from aggregator.search.batch import index_stories, read_queries
 from aggregator.search.results import SortOrder
-from aggregator.text import jsonlines
-from aggregator.text.counts import pluralize
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.counts import pluralize
+from aggregator.utils.days import Clock
 
 STDIN = "-"
 

@@ -14,12 +14,12 @@ from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
+from aggregator.index.audit_log import load_changes
 from aggregator.model import Story
 from aggregator.operations.corrections.corrector import Action, Corrector, concerns_story
 from aggregator.operations.corrections.event_wide import covered_stories, is_event_wide
-from aggregator.store.change_log import load_changes
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 Names = list[str] | None
 

@@ -8,12 +8,12 @@ import typer
 
 from aggregator.cli.terminal.output import print_lines
 from aggregator.clusters import ClusterInput, profile
+from aggregator.clusters.dedupe.originals import MIN_PROFILE_SIMILARITY
 from aggregator.clusters.duplicates import duplicate_probability
 from aggregator.clusters.same_news import StoryText, is_duplicate
 from aggregator.clusters.window import StoryWindow, WindowStory, cosine_similarity
-from aggregator.dedupe.duplicates import MIN_PROFILE_SIMILARITY
 from aggregator.errors import BadInput
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 
 app = typer.Typer(name="duplicates", no_args_is_help=True)
 

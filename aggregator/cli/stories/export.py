@@ -21,9 +21,9 @@ from aggregator.errors import BadInput
 from aggregator.model import Story
 from aggregator.pipeline import exports
 from aggregator.pipeline.change_folder import write_changes
-from aggregator.text.days import Clock, parse_iso_datetime
-from aggregator.text.files import GZIP_SUFFIX, save
-from aggregator.text.spreadsheet import MAX_CELL_CHARS, build_workbook
+from aggregator.utils.days import Clock, parse_iso_datetime
+from aggregator.utils.files import GZIP_SUFFIX, save
+from aggregator.utils.spreadsheet import MAX_CELL_CHARS, build_workbook
 
 ExportFormat = Literal["jsonl", "json", "csv", "tsv", "xlsx"]
 FORMAT_BY_EXTENSION: Mapping[str, ExportFormat] = {

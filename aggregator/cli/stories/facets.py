@@ -7,7 +7,7 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.index import IndexResponse
 from aggregator.index.base import FacetField
 from aggregator.search.lookup import outlet_name
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 
 def format_facets(

@@ -5,7 +5,7 @@ from aggregator.drops import QUARANTINED, SearchRefused, TakedownRequested
 from aggregator.index import Index
 from aggregator.index.takedowns import TakedownCache, url_spellings
 from aggregator.model import PageRecord, Rejection
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 
 _INDEXED_OUTCOMES = ("new", "changed", "unchanged")
 _PROHIBITIONS = {  # by the reasons in `aggregator.fetch.failures`, which imports Scrapy

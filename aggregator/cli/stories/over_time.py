@@ -6,10 +6,10 @@ from math import ceil
 from aggregator.cli.terminal.formatting import format_time
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.index import Index, Search
-from aggregator.query.nodes import Between, Node
+from aggregator.index.query.nodes import Between, Node
 from aggregator.search.analytics.timeline import Period, Unit, choose_counted_range, count_over_time
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
 
 MAX_BAR_WIDTH = 40
 

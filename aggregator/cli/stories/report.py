@@ -17,7 +17,9 @@ from aggregator.errors import BadInput, UnknownPerson
 from aggregator.index import Index
 from aggregator.model import to_json
 from aggregator.people.gazetteer.rosters import parse_reference, require_members
-from aggregator.report import (
+from aggregator.utils.days import Clock
+from aggregator.utils.files import save
+from aggregator.watch.report import (
     CoverageReport,
     build_report,
     parse_report_period,
@@ -25,11 +27,9 @@ from aggregator.report import (
     render_text,
     report_workbook,
 )
-from aggregator.report.building import MAX_NAMES, MAX_PEOPLE, ReportSubject, find_subjects, name_rosters
-from aggregator.report.periods import close_period, find_last_complete_range
-from aggregator.report.subjects import MeantPerson, member_subject, title_topic
-from aggregator.text.days import Clock
-from aggregator.text.files import save
+from aggregator.watch.report.building import MAX_NAMES, MAX_PEOPLE, ReportSubject, find_subjects, name_rosters
+from aggregator.watch.report.compared_periods import close_period, find_last_complete_range
+from aggregator.watch.report.subjects import MeantPerson, member_subject, title_topic
 
 ReportFormat = Literal["text", "html", "xlsx", "json"]
 FORMAT_BY_EXTENSION: dict[str, ReportFormat] = {

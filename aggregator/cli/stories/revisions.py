@@ -13,8 +13,8 @@ from aggregator.cli.terminal.formatting import format_time, sanitize_fragment
 from aggregator.model import Edit, Revision, Story, to_dict
 from aggregator.revisions.merge import all_revisions
 from aggregator.revisions.worddiff import DiffSegment, Op, diff
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 CONTEXT_WORDS = 12  # unchanged words shown on each side of a change
 STYLES: dict[Op, str] = {"same": "", "gone": "red strike", "new": "green"}

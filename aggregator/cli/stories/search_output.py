@@ -13,19 +13,19 @@ from aggregator.cli.stories.search_options import SearchFormat
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config
 from aggregator.index import Hit, Index, Search
+from aggregator.index.query.nodes import Between, Everything, Words
+from aggregator.index.query.periods import find_period
 from aggregator.pipeline import exports
-from aggregator.query.nodes import Between, Everything, Words
-from aggregator.query.periods import find_period
-from aggregator.ranking.caveat_reading import read_caveats
-from aggregator.ranking.caveats import Caveats
 from aggregator.search import SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
 from aggregator.search.explanations import Reasons, explain_scores
 from aggregator.search.lookup import NEAREST, build_describer
 from aggregator.search.offers import offer_names
+from aggregator.search.ranking.caveat_reading import read_caveats
+from aggregator.search.ranking.caveats import Caveats
 from aggregator.search.sites import find_outlet_names
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
 
 MAX_PEOPLE_IN_NOTE = 6
 

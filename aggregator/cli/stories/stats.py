@@ -5,8 +5,6 @@ from typing import Annotated
 
 import typer
 
-from aggregator.archive import runs as archive
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import DetailFormat
 from aggregator.cli.arguments.project_index import open_project_index
@@ -20,8 +18,10 @@ from aggregator.index.open import without_credentials
 from aggregator.model import to_dict
 from aggregator.operations.health.disk import forecast_disk
 from aggregator.people.gazetteer.version import describe_version, version
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
+from aggregator.pipeline.archive import runs as archive
+from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
 
 
 def show_stats(

@@ -27,10 +27,10 @@ from aggregator.index.pagelog import story_at
 from aggregator.index.takedowns import TakedownCache
 from aggregator.model import Story, TaggedPerson, UnlinkedName, to_dict
 from aggregator.search.sites import find_outlet_names
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
-from aggregator.text.urls import BadUrl, canonical
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
+from aggregator.utils.urls import BadUrl, canonical
 
 
 def show_story(

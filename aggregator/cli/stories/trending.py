@@ -16,8 +16,8 @@ from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.people.facts import is_listed
 from aggregator.search.analytics.trending import Trending, find_trending
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
 
 MAX_LIMIT = 100  # the analysis compares no more celebrities than this
 

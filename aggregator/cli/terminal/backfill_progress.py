@@ -10,8 +10,8 @@ from rich.live import Live
 from rich.progress_bar import ProgressBar
 from rich.table import Table
 
-from aggregator.operations.backfill_report import BackfillReport
-from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline.stats.backfill_report import BackfillReport
+from aggregator.pipeline.stats.counts import CrawlCounts
 
 LINE_INTERVAL_S = 60.0
 BAR_WIDTH = 20

@@ -6,9 +6,9 @@ from dataclasses import replace
 from rich.text import Text
 
 from aggregator.cli.terminal.formatting import format_time
-from aggregator.ranking.caveats import Caveats, format_caveat
-from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.search.ranking.caveats import Caveats, format_caveat
+from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 
 
 def format_caveats(

@@ -10,7 +10,7 @@ from typing import Any
 
 from aggregator.errors import hide_url_passwords
 from aggregator.pipeline import run_name
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 MAX_MESSAGE_CHARS = 2000
 MAX_FRAMES = 10

@@ -8,7 +8,7 @@ import typer
 from rich.console import Console
 
 from aggregator.errors import BadInput, hide_url_passwords
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 PIPE_WIDTH = 160  # columns of a table when stdout is a file or a pipe
 

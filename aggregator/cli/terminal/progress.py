@@ -14,12 +14,12 @@ from rich.live import Live
 from rich.table import Table
 
 from aggregator.drops import LENGTH_RULE, NoIndex, NoText, SearchRefused
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.site_status import SiteState, site_state, site_status
-from aggregator.operations.site_summary import format_reasons, format_state, format_totals, group_sites
 from aggregator.pipeline.recheck import AGAIN_DAYS
-from aggregator.text.counts import pluralize
-from aggregator.text.printable import sanitize
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.site_status import SiteState, site_state, site_status
+from aggregator.pipeline.stats.site_summary import format_reasons, format_state, format_totals, group_sites
+from aggregator.utils.counts import pluralize
+from aggregator.utils.printable import sanitize
 
 REFRESHES_PER_SECOND = 2
 SERVE_HINT = "you need not wait: `aggregator serve` in another terminal already shows the stories so far"

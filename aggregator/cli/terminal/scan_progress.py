@@ -8,7 +8,7 @@ from rich.console import Console
 from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn, TimeRemainingColumn
 
 from aggregator.index import Index, Search
-from aggregator.query.visibility import ALL_STORED
+from aggregator.index.query.visibility import ALL_STORED
 
 T = TypeVar("T")
 

@@ -10,11 +10,11 @@ from scrapy.crawler import Crawler
 from aggregator.cli.terminal.backfill_progress import show_backfills
 from aggregator.cli.terminal.output import print_message
 from aggregator.cli.terminal.progress import site_lines
-from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline.scrapy_stats import OTHER_ITEMS_STAT
 from aggregator.pipeline.signals import RUN_JOINED, SITE_FINISHED
 from aggregator.pipeline.specs import is_own_plain_spider
-from aggregator.text.counts import pluralize
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.utils.counts import pluralize
 
 if TYPE_CHECKING:
     from aggregator.pipeline.run import Run

@@ -7,7 +7,7 @@ from rich.text import Text
 
 from aggregator.cli.terminal.formatting import format_shown_label
 from aggregator.model import Evidence, Story
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 
 def format_authors(story: Story) -> str:

@@ -4,7 +4,7 @@ import sys
 from datetime import tzinfo
 
 from aggregator.cli.terminal.output import print_message
-from aggregator.text.machine_zone import is_machine_zone
+from aggregator.utils.machine_zone import is_machine_zone
 
 used_zones: set[tzinfo] = set()  # of the times that the running command has formatted
 

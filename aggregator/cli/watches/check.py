@@ -10,7 +10,7 @@ from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.output import print_lines, print_message, sanitize_lines
 from aggregator.cli.watches.add import WatchName
 from aggregator.config import Config
-from aggregator.pipeline.reprocess.tag_finisher import TagFinisher
+from aggregator.operations.jobs.tag_finisher import TagFinisher
 from aggregator.watch import checks, store
 
 

@@ -18,8 +18,8 @@ from aggregator.config import Config
 from aggregator.errors import BadInput, hide_url_passwords
 from aggregator.index import Index
 from aggregator.model import to_dict
-from aggregator.text import jsonlines
-from aggregator.text.days import Clock
+from aggregator.utils import jsonlines
+from aggregator.utils.days import Clock
 from aggregator.watch import Watch, store
 from aggregator.watch.feed import current_feed_path
 from aggregator.watch.skipping import skip_news

@@ -7,7 +7,7 @@ from lxml import etree
 from scrapy import Request, Selector
 from scrapy.http import HtmlResponse, Response
 
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 FORBIDDEN = 403
 CHALLENGE_FLAG = "challenge"  # of a response whose status was changed

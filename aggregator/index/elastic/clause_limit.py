@@ -8,7 +8,19 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from aggregator.query.nodes import And, Best, Constant, Exact, FixedWords, Node, Not, Or, Preferring, Weighted, any_of
+from aggregator.index.query.nodes import (
+    And,
+    Best,
+    Constant,
+    Exact,
+    FixedWords,
+    Node,
+    Not,
+    Or,
+    Preferring,
+    Weighted,
+    any_of,
+)
 
 MAX_CLAUSES = 1_000  # a request adds a few, such as the one that leaves out duplicates
 MAX_SEPARATE_ALTERNATIVES = 20  # a shorter list keeps its exact scores

@@ -12,7 +12,7 @@ from elasticsearch import ApiError, Elasticsearch, SerializationError, SSLError,
 
 from aggregator.errors import BadSetting
 from aggregator.index.elastic.address import node_urls
-from aggregator.text.tls_errors import got_plain_text
+from aggregator.utils.tls_errors import got_plain_text
 
 PORT_TIMEOUT_S = 2.0  # for finding out whether a port is open; a firewall may drop the packets
 OLDEST_OPENSEARCH = (3, 3)  # the first that sorts by `_shard_doc`

@@ -16,7 +16,7 @@ from aggregator.index.elastic.entries import ElasticKeyValueStore
 from aggregator.index.elastic.mapping import mapping
 from aggregator.index.elastic.server import ElasticServer
 from aggregator.index.elastic.writes import BulkAction, bulk_write
-from aggregator.store.lease import LeaseHeld, LeaseLost, LeaseManager
+from aggregator.utils.store.lease import LeaseHeld, LeaseLost, LeaseManager
 
 _KEY = "migration"  # of the lease, and the id of the progress document
 _SETTINGS = {"number_of_shards": 1, "auto_expand_replicas": "0-1"}

@@ -11,7 +11,7 @@ from aggregator.index.elastic.writes import BATCH_SIZE, BulkAction, bulk_write
 from aggregator.index.epoch import to_microseconds
 from aggregator.index.pagelog import merge_page_record
 from aggregator.model import PageRecord
-from aggregator.query.analysis import replace_surrogates
+from aggregator.utils.printable import replace_surrogates
 
 
 class ElasticPageLog:

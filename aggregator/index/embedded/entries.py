@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from aggregator.index.embedded.database import Database
-from aggregator.store.entries import StoreEntry, is_valid_key, serialize_value
+from aggregator.utils.store.entries import StoreEntry, is_valid_key, serialize_value
 
 _SELECT_KIND = "SELECT key, value, version FROM register WHERE kind = ?"
 _KEYS_PER_QUERY = 500  # not as one JSON array, because SQLite would cut a key at a null character

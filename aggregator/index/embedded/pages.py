@@ -9,7 +9,7 @@ from aggregator.index.embedded.database import JSON_LIST, Database, decode_objec
 from aggregator.index.epoch import to_microseconds
 from aggregator.index.pagelog import merge_page_record
 from aggregator.model import PageRecord, to_dict
-from aggregator.query.analysis import replace_surrogates
+from aggregator.utils.printable import replace_surrogates
 
 CHUNK_SIZE = 500
 

@@ -6,13 +6,13 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager
 from pathlib import Path
 
-from aggregator.archive.locks import lock_or_refuse
 from aggregator.errors import IndexUnavailable
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextWriter, WriterBusy, new_folder_name
 from aggregator.index.embedded.indexer import LOCK_POLL_S, lock_timeout_s
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
-from aggregator.text.files import flush_to_disk
+from aggregator.utils.file_locks import lock_or_refuse
+from aggregator.utils.files import flush_to_disk
 
 COMMIT_SIZE = 5_000  # rows; fewer commits give fewer segments
 MAX_FINAL_CHANGES = 500  # so many changed rows are indexed while other writers are locked out

@@ -6,10 +6,9 @@ from datetime import UTC, datetime
 from typing import assert_never
 
 from aggregator.index.epoch import to_microseconds
-from aggregator.query.analysis import replace_surrogates
-from aggregator.query.keywords import FREE_TEXT_FIELDS, PLAIN_FIELDS
-from aggregator.query.local_days import resolve_zone
-from aggregator.query.nodes import (
+from aggregator.index.query.keywords import FREE_TEXT_FIELDS, PLAIN_FIELDS
+from aggregator.index.query.local_days import resolve_zone
+from aggregator.index.query.nodes import (
     And,
     Best,
     Between,
@@ -28,7 +27,8 @@ from aggregator.query.nodes import (
     Weighted,
     Words,
 )
-from aggregator.query.states import COPY, DATE_ONLY, HIDDEN, HISTORY
+from aggregator.index.query.states import COPY, DATE_ONLY, HIDDEN, HISTORY
+from aggregator.utils.printable import replace_surrogates
 
 IS_HISTORY = "json_extract(story, '$.is_history') IS TRUE"
 _COLUMN_FIELDS = ("id", "site", "cluster", "thread", "duplicate_of")

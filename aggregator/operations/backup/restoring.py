@@ -11,8 +11,6 @@ from contextlib import closing, suppress
 from itertools import islice
 from pathlib import Path
 
-from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config, project
 from aggregator.config.permissions import PRIVATE_FOLDER_MODE
 from aggregator.digest.storage import FOLDER
@@ -23,7 +21,9 @@ from aggregator.operations.backup.creating import PARTIAL_SUFFIX, list_backups
 from aggregator.operations.backup.manifest import DATABASE_PATH, KEY_VALUES_PATH, MANIFEST_NAME, Manifest
 from aggregator.operations.backup.server_index import PROCESS_KINDS, Progress, RestoredStories, restore_index
 from aggregator.people.gazetteer.changes.location import fallback_directory
-from aggregator.text.files import flush_to_disk, make_folder, replace_file, report_write_errors
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
+from aggregator.utils.files import flush_to_disk, make_folder, replace_file, report_write_errors
 
 Targets = Mapping[Path, str]  # for each place that is restored, the name of its file in the backup
 

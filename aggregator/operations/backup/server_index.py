@@ -13,8 +13,8 @@ from aggregator.index.copying import INTERNAL_KINDS, UNFINISHED_COPY, CopySteps,
 from aggregator.index.embedded.snapshot_file import SnapshotFile
 from aggregator.index.takedowns import TakedownCache, load_takedowns
 from aggregator.model import Story
-from aggregator.store import lease
-from aggregator.text.files import report_write_errors
+from aggregator.utils.files import report_write_errors
+from aggregator.utils.store import lease
 
 if TYPE_CHECKING:
     from aggregator.index.elastic.index import ElasticIndex

@@ -7,14 +7,14 @@ from contextlib import suppress
 from fnmatch import fnmatch
 from pathlib import Path
 
-from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config, project
 from aggregator.digest.storage import FOLDER
 from aggregator.errors import BadInput
 from aggregator.operations.backup.manifest import LOCK_NAME, NAME_PATTERN, Manifest
 from aggregator.people.gazetteer.changes import imported, record
-from aggregator.text.part_files import is_own_part_file
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
+from aggregator.utils.part_files import is_own_part_file
 
 NamedFiles = Iterator[tuple[str, Path]]  # pairs of the path within the backup and the source file
 

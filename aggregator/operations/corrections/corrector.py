@@ -6,12 +6,18 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, Literal, get_args
 
+from aggregator.clusters.dedupe.assignments import assignment_of
+from aggregator.clusters.dedupe.event_corrections import add_event_correction
+from aggregator.clusters.threads.records import read_pins
 from aggregator.config import Config
-from aggregator.dedupe.assignments import assignment_of
-from aggregator.dedupe.event_corrections import add_event_correction
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, thread_corrections
+from aggregator.index import audit_log as change_log
+from aggregator.index.audit_log import LoggedChange
 from aggregator.index.corrections import add_correction, place_stories, remove_correction
+from aggregator.index.query.nodes import Exact, ExactField, any_of
+from aggregator.index.query.states import PROMOTION
+from aggregator.index.query.visibility import IS_HIDDEN, including_hidden
 from aggregator.model import Correction, Story
 from aggregator.operations.corrections import event_wide
 from aggregator.operations.corrections.digest_files import render_digests_again
@@ -20,13 +26,7 @@ from aggregator.operations.corrections.story_moves import LoggedMove, move_stori
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
-from aggregator.query.nodes import Exact, ExactField, any_of
-from aggregator.query.states import PROMOTION
-from aggregator.query.visibility import IS_HIDDEN, including_hidden
 from aggregator.revisions.corrections import has_correction, with_corrections, with_printed_name
-from aggregator.store import change_log
-from aggregator.store.change_log import LoggedChange
-from aggregator.threads.records import read_pins
 
 Action = Literal[StoryAction, "show", "leave-event", "merge-events", "merge-threads"]
 ACTIONS: tuple[Action, ...] = get_args(Action)
@@ -207,7 +207,7 @@ class Corrector:
         return self._note_copies(change, self._publish(ids))
 
     def _release_reprints(self, correction_id: str) -> list[str]:
-        """Take a correction from the reprints that got it later, and return their ids. See `dedupe/reprints.py`."""
+        """Take a correction from the reprints that got it later, and return their ids. See `index/reprints.py`."""
         self.index.refresh()  # another process may be passing it on just now
         candidates = including_hidden(any_of((IS_HIDDEN, Exact("is", PROMOTION))))
         rows = self.index.scan_fields(candidates, ("id", "corrections"))

@@ -14,8 +14,8 @@ from aggregator.digest.selection import EVERYTHING
 from aggregator.digest.tracing import DigestFolder, TracedFile
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
+from aggregator.index.query.nodes import Node
 from aggregator.index.takedowns import normalise_url
-from aggregator.query.nodes import Node
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import list_watches
 

@@ -4,20 +4,20 @@ from collections.abc import Mapping
 from itertools import chain
 from typing import Any
 
-from aggregator.dedupe.event_corrections import (
+from aggregator.clusters.dedupe.event_corrections import (
     EventCorrection,
     delete_event_correction,
     list_event_corrections,
     mark_due,
 )
 from aggregator.index import Index
+from aggregator.index.audit_log import LoggedChange, get_change
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.states import removal_term
+from aggregator.index.query.visibility import including_hidden
 from aggregator.model import Correction, Story
 from aggregator.people import Gazetteer
-from aggregator.query.nodes import Exact
-from aggregator.query.states import removal_term
-from aggregator.query.visibility import including_hidden
 from aggregator.revisions.corrections import has_correction, without_corrections
-from aggregator.store.change_log import LoggedChange, get_change
 
 MAX_ANCHORS = 25
 

@@ -10,12 +10,12 @@ from functools import cached_property
 from itertools import islice
 
 from aggregator.index import Index, Search
+from aggregator.index.query.nodes import Exact, Node, Phrase, all_of, any_of
 from aggregator.model import Mention, Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.spelling_rules import SpellingRule, SpellingUse, get_use
 from aggregator.people.spelling.fold import key
 from aggregator.people.tagger import Tagger, may_be_from_extra_text
-from aggregator.query.nodes import Exact, Node, Phrase, all_of, any_of
 from aggregator.revisions.corrections import without_corrections
 
 BATCH_SIZE = 100  # stories in memory at once

@@ -3,13 +3,13 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from aggregator.clusters.threads.records import current_thread_id
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.corrections import place_stories, unpin_stories
+from aggregator.index.query.nodes import Exact
+from aggregator.index.query.visibility import including_hidden
 from aggregator.model import Story
-from aggregator.query.nodes import Exact
-from aggregator.query.visibility import including_hidden
-from aggregator.threads.records import current_thread_id
 
 
 class LoggedMove(NamedTuple):

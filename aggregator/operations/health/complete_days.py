@@ -11,7 +11,7 @@ from aggregator.fetch.reason_groups import LINK_FAULTS
 from aggregator.index.base import Index
 from aggregator.index.poll_history import PollHistory, load_poll_histories
 from aggregator.model import PageRecord
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 
 DayProblem = Literal["not over", "not crawled", "before first crawl", "gap", "pages"]
 NOT_FETCHED = "not fetched"

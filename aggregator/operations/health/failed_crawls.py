@@ -13,10 +13,10 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from aggregator.drops import NotFound
-from aggregator.operations.crawl_history import CrawlHistory, CrawlSummary
-from aggregator.operations.site_status import PLACEHOLDER_PAGES
+from aggregator.pipeline.stats.history import CrawlHistory, CrawlSummary
+from aggregator.pipeline.stats.site_status import PLACEHOLDER_PAGES
 from aggregator.revisions.removal import GONE_STATUSES
-from aggregator.text.counts import pluralize
+from aggregator.utils.counts import pluralize
 
 MIN_FAILED_PAGES = 2  # a single page that fails says nothing about its site
 # A site that says that a page is missing has answered, so its broken links are no outage.

@@ -6,11 +6,11 @@ from zoneinfo import ZoneInfo
 
 from aggregator.fetch.reason_groups import LONG_DELAY
 from aggregator.index.base import Index
-from aggregator.operations.crawl_history import CrawlHistory, load_histories
 from aggregator.operations.health.checks import retired_sites
 from aggregator.operations.health.incident import Incident
-from aggregator.operations.site_status import SiteState, format_status
-from aggregator.text.counts import pluralize
+from aggregator.pipeline.stats.history import CrawlHistory, load_histories
+from aggregator.pipeline.stats.site_status import SiteState, format_status
+from aggregator.utils.counts import pluralize
 
 RECENT = timedelta(days=2)
 

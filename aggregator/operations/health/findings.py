@@ -7,10 +7,10 @@ from datetime import datetime, timedelta
 
 from aggregator.fetch.reason_groups import PAUSED, is_server_down
 from aggregator.index.base import ValueBucket
-from aggregator.operations.crawl_history import CrawlHistory, CrawlSummary
 from aggregator.operations.health.incident import Cause
 from aggregator.operations.health.quality import MIN_DECLINE, MIN_RECENT, SHARES, Quality
-from aggregator.operations.site_status import WITHOUT_LINKS
+from aggregator.pipeline.stats.history import CrawlHistory, CrawlSummary
+from aggregator.pipeline.stats.site_status import WITHOUT_LINKS
 
 MAX_CRAWL_AGE = timedelta(days=2)  # a site whose last crawl is older is no longer crawled, so it is not silent
 BLOCKED_CRAWLS = 2  # consecutive crawls that must be blocked; a single one may be an accident

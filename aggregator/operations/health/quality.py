@@ -10,9 +10,9 @@ from typing import Any
 
 from aggregator.drops import FURTHER_PAGE
 from aggregator.index import Index, Search
+from aggregator.index.query.nodes import And, Between, Exact, Node, Or
+from aggregator.index.query.visibility import NOT_HISTORY
 from aggregator.model import HEADLINE, Story
-from aggregator.query.nodes import And, Between, Exact, Node, Or
-from aggregator.query.visibility import NOT_HISTORY
 
 RECENT_DAYS, PAST_DAYS = 1, 14
 MIN_RECENT, MIN_PAST = 5, 15  # stories needed in each period for a comparison

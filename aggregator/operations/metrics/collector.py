@@ -12,16 +12,16 @@ from threading import Lock
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
-from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
+from aggregator.crawl.schedule.scheduler_state import SchedulerState, load_state
+from aggregator.crawl.schedule.timing.lag import Lag
 from aggregator.errors import AggregatorError
 from aggregator.index.base import MAX_BUCKETS, Index, ValueBucket
-from aggregator.operations.crawl_history import CrawlHistory, PipelineTimings, load_histories, load_timings
-from aggregator.operations.disks import nearest_existing
+from aggregator.index.query.nodes import Everything
 from aggregator.operations.health.incident import Incident, load_incidents
-from aggregator.operations.health.scheduler_state import SchedulerState, load_state
-from aggregator.operations.metrics.lag import Lag
-from aggregator.query.nodes import Everything
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
+from aggregator.pipeline.stats.history import CrawlHistory, PipelineTimings, load_histories, load_timings
+from aggregator.utils.disks import nearest_existing
 
 log = logging.getLogger(__name__)
 CACHE_S = 15.0  # so that two Prometheus servers cost no more than one

@@ -14,11 +14,11 @@ from prometheus_client import (
     start_http_server,
 )
 
+from aggregator.crawl.schedule.timing.lag import Lag
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.index.timing import with_timing
 from aggregator.operations.metrics.collector import IndexCollector
-from aggregator.operations.metrics.lag import Lag
 
 CONTENT_TYPE = CONTENT_TYPE_LATEST
 BUCKETS_S = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0)

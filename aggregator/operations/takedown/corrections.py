@@ -3,9 +3,9 @@
 from collections.abc import Set
 from dataclasses import replace
 
+from aggregator.index.audit_log import load_changes, save_change
 from aggregator.index.base import Index
 from aggregator.index.corrections import KIND, delete_decisions
-from aggregator.store.change_log import load_changes, save_change
 
 PLACEHOLDER = "Corrected a story that was later taken down"
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from aggregator.digest.files import find_linked_urls
 from aggregator.digest.redaction import StoryFilter
-from aggregator.text.part_files import delete_abandoned_parts, is_own_part_file
+from aggregator.utils.part_files import delete_abandoned_parts, is_own_part_file
 
 MAX_READ_CHARS = 16 << 20  # far more than a digest has
 

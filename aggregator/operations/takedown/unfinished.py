@@ -14,10 +14,10 @@ from hashlib import blake2b
 from aggregator.index import takedowns
 from aggregator.index.base import Index
 from aggregator.index.takedowns import Takedown, load_takedowns
-from aggregator.store import lease
-from aggregator.store.entries import StoreEntry, update_entry
-from aggregator.store.keeper import LeaseKeeper
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
+from aggregator.utils.store import lease
+from aggregator.utils.store.entries import StoreEntry, update_entry
+from aggregator.utils.store.keeper import LeaseKeeper
 
 KIND = "unfinished-takedown"
 IDS_PER_ENTRY = 500

@@ -11,7 +11,7 @@ from aggregator.errors import BadGazetteer
 from aggregator.people.gazetteer.entry import FROM_USER, Couple, Entry, Group
 from aggregator.people.gazetteer.notation import parse_alias, parse_link, slug
 from aggregator.people.spelling.fold import key
-from aggregator.text.files import charset
+from aggregator.utils.files import charset
 
 _TABLE_HEADER = re.compile(rb"^\s*\[\[", re.M)  # a shortcut for UTF-8; files in other encodings are parsed
 _TABLE_NAMES = ("person", "couple", "group")

@@ -9,7 +9,7 @@ from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.notation import format_alias, format_link
 from aggregator.people.gazetteer.rows import Rows
-from aggregator.text.files import save
+from aggregator.utils.files import save
 
 VERSION_DIGITS = 12  # hexadecimal digits of a SHA-256 hash
 

@@ -6,11 +6,11 @@ from dataclasses import dataclass, replace
 from aggregator.people import english
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import FROM_LIST, IN_STORY, Alias, Entry
-from aggregator.people.matching.spellings import COMMON_SURNAMES, HOUSEHOLD_FAME, get_spellings, is_rare
+from aggregator.people.matching.name_tables import COMMON_SURNAMES, HOUSEHOLD_FAME, get_spellings, is_rare
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import LANGUAGES
 from aggregator.people.word_lists import OTHER_LANGUAGES
-from aggregator.text.languages import english_name
+from aggregator.utils.languages import english_name
 
 MAX_ACRONYM_CHARS = 4
 _LANGUAGE_BY_FILE_PREFIX = {english_name(code).lower(): code for code in OTHER_LANGUAGES}

@@ -7,9 +7,9 @@ from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND, IN_CAPITALS, IN_STORY, IN_TITLE
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meaning
+from aggregator.people.matching.name_tables import HOUSEHOLD_FAME
 from aggregator.people.matching.names import surname
 from aggregator.people.matching.pairs import WELL_KNOWN_FAME
-from aggregator.people.matching.spellings import HOUSEHOLD_FAME
 from aggregator.people.resolving.bands import is_coined, precedes_member
 from aggregator.people.resolving.capitals import judge_capitals
 from aggregator.people.resolving.namesakes import follows_own_occupation

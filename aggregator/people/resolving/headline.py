@@ -7,8 +7,8 @@ from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
+from aggregator.people.matching.name_tables import HOUSEHOLD_FAME
 from aggregator.people.matching.names import given_name, surname
-from aggregator.people.matching.spellings import HOUSEHOLD_FAME
 from aggregator.people.resolving.one_word import is_quoted, joins_other_name
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.short_names import check_short_name, find_occurrences

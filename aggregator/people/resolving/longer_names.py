@@ -9,7 +9,7 @@ from aggregator.people.english import STATED_OCCUPATIONS
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meaning
-from aggregator.people.matching.spellings import HOUSEHOLD_FAME
+from aggregator.people.matching.name_tables import HOUSEHOLD_FAME
 from aggregator.people.name_lists import find_list_lines, is_in_list
 from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.resolving.state import StoryState

@@ -10,7 +10,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 
-from aggregator.text.printable import blank_typographic_marks
+from aggregator.utils.printable import blank_typographic_marks
 
 # Letters that Unicode doesn't decompose into a base letter and an accent.
 _SPECIAL_LETTERS = {"ø": "o", "ł": "l", "đ": "d", "ð": "d", "ß": "s", "æ": "a", "œ": "o", "þ": "t", "ı": "i"}

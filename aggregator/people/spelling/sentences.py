@@ -4,7 +4,7 @@ import re
 
 from aggregator.model import Story
 from aggregator.people.spelling.fold import fold, key
-from aggregator.text.sentences import sentence_starts
+from aggregator.utils.sentences import sentence_starts
 
 MAX_EXCERPT_CHARS = 240
 

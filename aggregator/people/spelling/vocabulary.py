@@ -7,7 +7,7 @@ from pathlib import Path
 
 from aggregator.people import english
 from aggregator.people.spelling.fold import key
-from aggregator.text.wordlists import load_dictionary, read_list
+from aggregator.utils.wordlists import load_dictionary, read_list
 
 DATA = Path(__file__).parent.parent / "data"
 MIN_GIVEN_NAME_CHARS = 3  # shorter ones prove nothing: "an", "do" and "so" are names too

@@ -22,8 +22,8 @@ from aggregator.people.gazetteer.entry import BAND
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.wikidata.client import WikidataClient, WikidataUnavailable
 from aggregator.people.wikidata.comparing import WikidataComparer
-from aggregator.text import jsonlines
-from aggregator.text.files import save
+from aggregator.utils import jsonlines
+from aggregator.utils.files import save
 
 BATCH_SIZE = 20  # people; an interruption loses no more
 FRESH_FOR = timedelta(days=7)

@@ -16,8 +16,8 @@ from aggregator.model import HEADLINE, Story
 from aggregator.pipeline.archived_pages import find_story_page
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
+from aggregator.revisions.borrowed_sections import borrow_section, is_section_borrowed
 from aggregator.revisions.corrections import keeping_corrections
-from aggregator.revisions.sections import borrow_section, is_section_borrowed
 
 log = logging.getLogger(__name__)
 

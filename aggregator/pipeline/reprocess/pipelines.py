@@ -18,7 +18,7 @@ from aggregator.pipeline.item import Item
 from aggregator.pipeline.item_adapter import register_item_adapter
 from aggregator.pipeline.processor import ItemProcessor
 from aggregator.pipeline.run import Run
-from aggregator.pipeline.settings import scrapy_settings
+from aggregator.pipeline.scrapy_settings import scrapy_settings
 from aggregator.pipeline.stage import Stage
 
 register_item_adapter()  # for the pipelines of a replay

@@ -8,10 +8,10 @@ from itertools import islice
 
 from aggregator.config import Config
 from aggregator.index import Index, open_configured_index
+from aggregator.index.query.visibility import ALL_STORED
 from aggregator.model import Story
 from aggregator.pipeline.reprocess.false_promotions import free_false_promotions
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
-from aggregator.query.visibility import ALL_STORED
 from aggregator.revisions.corrections import without_corrections
 
 log = logging.getLogger(__name__)

@@ -14,14 +14,14 @@ from pydantic_core import to_jsonable_python
 
 from aggregator.custom_fields import clean_custom, warn_once
 from aggregator.errors import BadInput
+from aggregator.index.query.keywords import PLAIN_FIELDS
 from aggregator.model import FIRST_YEAR, SPIDER, Page, Story
 from aggregator.pipeline.exports import EXPORT_FIELDS
 from aggregator.pipeline.item import Item, ItemState
 from aggregator.pipeline.raw_values import RAW, copy_values, encode_raw_value, is_empty
 from aggregator.pipeline.story_edits import EDITABLE_FIELDS, edit_story
-from aggregator.query.keywords import PLAIN_FIELDS
-from aggregator.text.printable import sanitize
-from aggregator.text.urls import BadUrl, canonical, join_url
+from aggregator.utils.printable import sanitize
+from aggregator.utils.urls import BadUrl, canonical, join_url
 
 log = logging.getLogger(__name__)
 MAX_LINE_CHARS = 2000  # of a title, a name or a URL
@@ -211,7 +211,7 @@ def _with_absolute_url(medium: Any, page: Page) -> dict[str, Any]:
 
 def _date_fields(name: str, value: Any, page: Page) -> dict[str, Any]:
     """Parse a date as an import does. A date of publication also sets the fields that describe it."""
-    from aggregator.pipeline.import_dates import parse_spider_date  # imports dateparser, which few crawlers need
+    from aggregator.reading.dates.given import parse_spider_date  # imports dateparser, which few crawlers need
 
     text = f"{value:.0f}" if isinstance(value, int | float) else _to_line(value)
     try:

@@ -17,10 +17,10 @@ from aggregator.config import Config, project
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError, BadSetting
 from aggregator.model import Page, Story
-from aggregator.parent_exit import signal_on_parent_exit
 from aggregator.pipeline.reuse import AnalysedStory
 from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool, fork_spare_workers, has_spare_workers
 from aggregator.pipeline.workers.template import TemplateProcess, is_safe_to_fork
+from aggregator.utils.parent_exit import signal_on_parent_exit
 
 if TYPE_CHECKING:
     from aggregator.pipeline.read_stages import ReadPipeline

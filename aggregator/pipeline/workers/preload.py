@@ -8,7 +8,7 @@ import gc
 from contextlib import suppress
 
 from aggregator.config import Config, project
-from aggregator.imports import fast_imports
+from aggregator.utils.imports import fast_imports
 
 GC_THRESHOLD = 20_000  # new objects between two collections; with Python's 700, reading takes 1.5 % longer
 

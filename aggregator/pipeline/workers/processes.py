@@ -18,9 +18,9 @@ from queue import SimpleQueue
 from threading import Lock, Thread
 from typing import Any
 
-from aggregator.parent_exit import signal_on_parent_exit
 from aggregator.pipeline.workers.task_loop import end_with_command, run_tasks
 from aggregator.pipeline.workers.template import TemplateChild, TemplateProcess
+from aggregator.utils.parent_exit import signal_on_parent_exit
 
 MAX_TASKS_PER_WORKER = 500  # a worker is then replaced, because it keeps the memory that its largest pages needed
 # One more spare worker is used for this many waiting tasks. Warming it up costs as much as reading several pages.

@@ -8,8 +8,8 @@ from contextlib import suppress
 from multiprocessing.connection import Connection
 from typing import Any
 
-from aggregator.parent_exit import kill_on_pipe_close
 from aggregator.pipeline.blame import find_blamed_pipeline
+from aggregator.utils.parent_exit import kill_on_pipe_close
 
 
 def end_with_command() -> None:

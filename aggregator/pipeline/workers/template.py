@@ -19,7 +19,7 @@ from multiprocessing.process import BaseProcess
 from threading import Lock
 from typing import Any
 
-from aggregator.parent_exit import signal_on_parent_exit
+from aggregator.utils.parent_exit import signal_on_parent_exit
 
 MAX_MESSAGE_BYTES = 1 << 20  # more than a socket carries at once; the largest message has the environment
 EXIT_WAIT_S = 1.0

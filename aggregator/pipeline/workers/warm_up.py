@@ -6,20 +6,20 @@ from functools import cache
 
 from aggregator.attribution import Attributor, load
 from aggregator.claims.stage import label_claim
-from aggregator.clusters.profile import profile
+from aggregator.clusters.profiles import profile
 from aggregator.happenings.classifier import load_classifier
 from aggregator.happenings.detect import detect_in_language
 from aggregator.happenings.labels import label_happenings
 from aggregator.happenings.patterns import list_languages
+from aggregator.index.query.analysis import stems
+from aggregator.index.query.states import derived_keywords
 from aggregator.model import Mention, Page, Story, to_json
-from aggregator.query.analysis import stems
-from aggregator.query.states import derived_keywords
 from aggregator.reading import Reading
 from aggregator.reading.dates.dates import extract_dates
 from aggregator.reading.extract import extract
 from aggregator.reading.kind.kinds import classify_page
-from aggregator.text.date_parsing import parse_date
-from aggregator.text.wordlists import load_dictionary
+from aggregator.utils.date_parsing import parse_date
+from aggregator.utils.wordlists import load_dictionary
 
 SAMPLE_PAGE = b"""<!DOCTYPE html><html lang="en"><head><title>Ida Umberquill sings again</title>
 <meta name="author" content="Zelda Quarrymoor"><meta name="robots" content="index"></head><body><article>

@@ -6,15 +6,15 @@ from itertools import takewhile
 
 from lxml import html
 
+from aggregator.people.boilerplate import PHOTO_CREDIT, UI_LABEL
 from aggregator.reading.body.other_stories import TEASER_LINK_DENSITY, is_gallery_title
 from aggregator.reading.data import any_of
 from aggregator.reading.markup.blocks import count_words, text_blocks
-from aggregator.reading.markup.names import HEADINGS, is_outside_story
+from aggregator.reading.markup.element_names import HEADINGS, is_outside_story
 from aggregator.reading.media import separate_credit, split_caption
 from aggregator.reading.page import Reading
 from aggregator.reading.surroundings import PageOutline, page_outline
-from aggregator.text.boilerplate import PHOTO_CREDIT, UI_LABEL
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 MAX_CHARS = 50_000
 MIN_GALLERY_CAPTIONS = 3

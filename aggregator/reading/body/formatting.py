@@ -5,11 +5,11 @@ from collections import Counter
 from collections.abc import Container, Iterable, Sequence
 from itertools import pairwise, takewhile
 
+from aggregator.people.boilerplate import END_OF_STORY
 from aggregator.reading.body.other_stories import MAX_BOX_WORDS, TEASER_LINK_DENSITY, is_linked_heading, node_signature
 from aggregator.reading.body.pruning import MAX_LABEL_WORDS, STRUCTURE_TAGS
 from aggregator.reading.markup.blocks import Block, DomNode, count_words, ends_sentence
-from aggregator.reading.markup.names import HEADINGS, ITEMS, STORY_CONTAINERS
-from aggregator.text.boilerplate import END_OF_STORY
+from aggregator.reading.markup.element_names import HEADINGS, ITEMS, STORY_CONTAINERS
 
 TEXT_TAGS = ITEMS | HEADINGS | {"p", "blockquote", "pre"}
 MAX_LINK_DENSITY = 0.6  # of text that is not in one of these tags

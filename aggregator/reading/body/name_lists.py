@@ -5,11 +5,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import groupby, takewhile
 
+from aggregator.people.boilerplate import END_OF_STORY, TEASER_LINK, UI_LABEL
 from aggregator.reading.body.other_stories import MIN_PROSE_WORDS, READ_MORE, TEASER_LINK_DENSITY
 from aggregator.reading.byline.name_kinds import PARTICLES, has_given_name, is_common_words, is_person
 from aggregator.reading.markup.blocks import Block, DomNode, ends_sentence
-from aggregator.reading.markup.names import HEADINGS
-from aggregator.text.boilerplate import END_OF_STORY, TEASER_LINK, UI_LABEL
+from aggregator.reading.markup.element_names import HEADINGS
 
 MAX_NAME_WORDS = 4  # a longer link is a headline
 MIN_ANNOUNCEMENT_WORDS = 3  # as in "The guests were:"; fewer are a label such as "People:"

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from itertools import dropwhile, takewhile
 
 from aggregator.happenings.promotions import discloses_commission
+from aggregator.people.boilerplate import AGENCY_CREDIT, PHOTO_CREDIT
 from aggregator.reading.body.next_story import LIST_HEADLINE
 from aggregator.reading.body.other_stories import (
     MAX_SUMMARY_WORDS,
@@ -20,14 +21,13 @@ from aggregator.reading.body.other_stories import (
     leads_to_story,
 )
 from aggregator.reading.markup.blocks import Block, DomNode, ends_sentence
-from aggregator.reading.markup.names import (
+from aggregator.reading.markup.element_names import (
     boilerplate_name,
     is_marked_as_sidebar,
     is_marked_as_standfirst,
     is_marked_as_story,
 )
-from aggregator.text.boilerplate import AGENCY_CREDIT, PHOTO_CREDIT
-from aggregator.text.urls import leads_off_site
+from aggregator.utils.urls import leads_off_site
 
 MIN_TEASERS = 2  # a single link above a paragraph may be a "read also" in the story
 CARD_TAGS = frozenset({"article", "li"})  # of which a row holds one teaser each, however long that is

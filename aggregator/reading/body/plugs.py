@@ -3,9 +3,9 @@
 import re
 from collections.abc import Container, Sequence
 
+from aggregator.people.boilerplate import INVERTED_PLUG, NEWS_CLAUSE, PLUG, PLUG_PLACE_WORD, PLUG_VERB
 from aggregator.reading.markup.blocks import count_words
-from aggregator.text.boilerplate import INVERTED_PLUG, NEWS_CLAUSE, PLUG, PLUG_PLACE_WORD, PLUG_VERB
-from aggregator.text.sentences import sentence_spans
+from aggregator.utils.sentences import sentence_spans
 
 CLOSING_LINES = 3  # a credit or a link may follow the plug
 MAX_PLUG_WORDS = 30

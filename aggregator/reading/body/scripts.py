@@ -16,7 +16,7 @@ from aggregator.reading.body.selection import select_body, topic_words
 from aggregator.reading.kind.features import is_declared_story
 from aggregator.reading.markup.paragraphs import split_paragraphs
 from aggregator.reading.page import PARSER, Note, Reading, parse_html
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 MIN_TEXT_CHARS = 300
 MIN_UNTITLED_PARAGRAPHS = 3  # a shorter text without the page's title is a caption or a summary

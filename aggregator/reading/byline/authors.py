@@ -6,7 +6,6 @@ from functools import lru_cache
 
 from aggregator.people.english import FUNCTION_WORDS
 from aggregator.people.spelling import fold
-from aggregator.reading.byline.labels import AUTHOR_LABEL, STOP_WORDS, strip_labels
 from aggregator.reading.byline.name_kinds import (
     CJK_LETTER,
     PARTICLES,
@@ -20,6 +19,7 @@ from aggregator.reading.byline.name_kinds import (
     is_placeholder,
     shipped_vocabulary,
 )
+from aggregator.reading.byline.prefixes import AUTHOR_LABEL, STOP_WORDS, strip_labels
 from aggregator.reading.data import word_set
 
 MAX_LINE_CHARS = 400  # a longer "byline" is a paragraph

@@ -11,7 +11,7 @@ from aggregator.reading.byline.name_kinds import has_given_name, is_company, is_
 from aggregator.reading.byline.text_runs import BylineCandidate
 from aggregator.reading.page import Reading
 from aggregator.reading.surroundings import MIN_PARAGRAPH_CHARS, page_outline
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 PROFILE_CONFIDENCE = 0.4
 OWNER_CONFIDENCE = 0.2

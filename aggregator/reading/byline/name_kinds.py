@@ -6,7 +6,7 @@ from functools import cache, lru_cache
 from aggregator.people.spelling import fold
 from aggregator.people.spelling.vocabulary import load_vocabulary
 from aggregator.reading.data import word_set
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 AGENCIES = word_set("bylines", "agencies")
 ORGANISATION_WORDS = word_set("bylines", "organisations")

@@ -2,7 +2,7 @@
 
 import re
 
-from aggregator.reading.byline.labels import OTHER_WORK, WRITING
+from aggregator.reading.byline.prefixes import OTHER_WORK, WRITING
 from aggregator.reading.page import Reading, cached_per_page
 from aggregator.reading.surroundings import page_outline
 

@@ -8,8 +8,8 @@ from aggregator.reading.byline.authors import parse_names
 from aggregator.reading.byline.declared import PROFILE_URL
 from aggregator.reading.byline.printed import is_author_markup
 from aggregator.reading.page import Reading
-from aggregator.text.printable import comparison_key
-from aggregator.text.urls import join_url, site_of
+from aggregator.utils.printable import comparison_key
+from aggregator.utils.urls import join_url, site_of
 
 MAX_URL_CHARS = 2000
 

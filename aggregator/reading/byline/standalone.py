@@ -6,15 +6,15 @@ from itertools import islice
 
 from lxml import html
 
+from aggregator.people.boilerplate import WRITER
 from aggregator.reading.byline.authors import COLONS, parse_names
-from aggregator.reading.byline.labels import DIGIT, WEEKDAYS, strip_labels
 from aggregator.reading.byline.name_kinds import PARTICLES, WORD, has_given_name, is_common_words, is_person
+from aggregator.reading.byline.prefixes import DIGIT, WEEKDAYS, strip_labels
 from aggregator.reading.byline.text_runs import MAX_NAMES_CHARS, NAME_JOINERS, TOPIC_URL, BylineCandidate, TextRun
 from aggregator.reading.dates.expressions import find_date_expressions
 from aggregator.reading.markup.blocks import INLINE, ends_sentence, short_text, text_blocks
-from aggregator.reading.markup.names import HEADINGS
+from aggregator.reading.markup.element_names import HEADINGS
 from aggregator.reading.surroundings import MIN_PARAGRAPH_CHARS, PageOutline
-from aggregator.text.boilerplate import WRITER
 
 CONFIDENCE = 0.45
 ONLY_NAME_BONUS = 0.05

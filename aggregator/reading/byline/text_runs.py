@@ -12,7 +12,7 @@ from lxml import html
 from aggregator.people.spelling import fold
 from aggregator.reading.byline.name_kinds import shipped_vocabulary
 from aggregator.reading.data import word_set
-from aggregator.reading.markup.names import FRAME_TAGS
+from aggregator.reading.markup.element_names import FRAME_TAGS
 
 MAX_RUN_CHARS = 200  # with the whitespace of the markup
 MAX_NAMES_CHARS = 60  # of a line with nothing but names

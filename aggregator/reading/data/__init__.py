@@ -3,7 +3,7 @@
 from functools import cache
 from pathlib import Path
 
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 
 @cache

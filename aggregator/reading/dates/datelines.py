@@ -11,7 +11,7 @@ from lxml import html
 from aggregator.reading.dates.expressions import DATE_WITHOUT_YEAR, RELATIVE_DATE, find_date_expressions
 from aggregator.reading.markup.blocks import INLINE, short_text
 from aggregator.reading.surroundings import PageOutline
-from aggregator.text.named_times import MONTH
+from aggregator.utils.named_times import MONTH
 
 MARKED_CONFIDENCE = 0.65  # in <time>, or an element with a class such as "date"
 PRINTED_CONFIDENCE = 0.6

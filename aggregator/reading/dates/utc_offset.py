@@ -6,7 +6,7 @@ from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from aggregator.text.date_parsing import ParsedDate  # imports dateparser, which `to_local_time` doesn't need
+    from aggregator.utils.date_parsing import ParsedDate  # imports dateparser, which `to_local_time` doesn't need
 
 MIN_OFFSET, MAX_OFFSET = timedelta(hours=-12), timedelta(hours=14)
 OFFSET_STEP = timedelta(minutes=15)

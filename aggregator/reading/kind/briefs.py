@@ -14,10 +14,10 @@ from aggregator.reading.jsonld import plain_text
 from aggregator.reading.kind.features import MARKERS, non_story_markers
 from aggregator.reading.language import stem_words, uncommon_words
 from aggregator.reading.markup.blocks import UNSPACED_LETTER, count_words, text_blocks
-from aggregator.reading.markup.names import is_outside_story
+from aggregator.reading.markup.element_names import is_outside_story
 from aggregator.reading.page import Reading
 from aggregator.reading.titles import find_headline, site_names
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 # A link such as "Read on" may follow the ellipsis.
 ELLIPSIS_AT_END = re.compile(r"(?:\. ?\. ?\.|…)\W{0,5}(?:(?:\w++[ »›→>\]]{0,3}){0,3}|(?:Read|Continue)\b.{0,200})$")

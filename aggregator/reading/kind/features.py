@@ -12,10 +12,10 @@ from lxml import etree, html
 from aggregator.reading.byline.name_kinds import is_common_words, is_person
 from aggregator.reading.kind.post_index import is_post_index
 from aggregator.reading.markup.blocks import count_words
-from aggregator.reading.markup.names import is_outside_story
+from aggregator.reading.markup.element_names import is_outside_story
 from aggregator.reading.page import Reading, cached_per_page
 from aggregator.reading.titles import site_names
-from aggregator.text.printable import comparison_key
+from aggregator.utils.printable import comparison_key
 
 STORY_TYPE = re.compile(r"(?!Tech)\w*Article|BlogPosting|\w*Re(?:port|cipe|view)|article(?:\.news)?|post|blog|news")
 # Markers of pages that are not stories. The first word of a name is the kind of page. The second says what is searched:

@@ -10,8 +10,8 @@ from aggregator.reading.dates.datelines import printed_dates
 from aggregator.reading.markup.blocks import count_words
 from aggregator.reading.page import Reading
 from aggregator.reading.surroundings import page_outline
-from aggregator.text.printable import comparison_key
-from aggregator.text.urls import join_url
+from aggregator.utils.printable import comparison_key
+from aggregator.utils.urls import join_url
 
 MAX_TITLE_WORDS = 4  # of the name of a section; a round-up has a headline
 MIN_TEASERS, MAX_TEASERS = 2, 200

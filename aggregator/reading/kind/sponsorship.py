@@ -11,10 +11,10 @@ from aggregator.happenings.promotions import discloses_sponsor, is_sponsored_lab
 from aggregator.reading.data import any_of
 from aggregator.reading.kind.features import declared_types
 from aggregator.reading.markup.blocks import ends_sentence
-from aggregator.reading.markup.names import is_marked_as_standfirst, is_marked_as_story
+from aggregator.reading.markup.element_names import is_marked_as_standfirst, is_marked_as_story
 from aggregator.reading.page import Reading
 from aggregator.reading.titles import find_headline
-from aggregator.text.urls import leads_off_site
+from aggregator.utils.urls import leads_off_site
 
 SPONSORED_TYPE = "AdvertiserContentArticle"  # of schema.org
 MAX_TEXTS_BEFORE = 3  # the headline; further away, a label may belong to a teaser or a banner

@@ -9,8 +9,8 @@ from typing import Literal
 
 from aggregator.index import Index, Search
 from aggregator.index.base import ValueBucket
-from aggregator.query.nodes import And, Between, Exact, Node, Or
-from aggregator.text.days import Clock
+from aggregator.index.query.nodes import And, Between, Exact, Node, Or
+from aggregator.utils.days import Clock
 
 MAX_DAILY_PERIODS = 31  # a longer range is counted by month
 DEFAULT_MONTHS = 12  # if the range has no start

@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 
 from aggregator.index.base import ClusterBucket, Index
+from aggregator.index.query.nodes import Exact, any_of
 from aggregator.model import Story
-from aggregator.query.nodes import Exact, any_of
-from aggregator.text.counts import pluralize
+from aggregator.utils.counts import pluralize
 
 
 def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterBucket]:

@@ -9,14 +9,14 @@ from itertools import islice
 
 from aggregator.index import Index, Search
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
+from aggregator.index.query.analysis import normalize_name
+from aggregator.index.query.nodes import Everything, Exact, Node
 from aggregator.model import Story
 from aggregator.people import unlisted
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.unknown.guess import Guess
 from aggregator.people.unknown.introduction import Introduction, find_introduction
 from aggregator.people.unknown.similar_names import SimilarNames
-from aggregator.query.analysis import normalize_name
-from aggregator.query.nodes import Everything, Exact, Node
 from aggregator.search.lookup import find_name
 
 # A name is proposed if MIN_STORIES of MIN_OUTLETS have it, or stories of MIN_DAYS. Duplicates don't count.

@@ -7,10 +7,10 @@ from typing import Literal
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index, Search
-from aggregator.query.local_days import HAS_DATE_ONLY, to_stored_date
-from aggregator.query.nodes import Between, Node, Not, all_of, match_ids
-from aggregator.query.periods import find_period
-from aggregator.text.days import EARLIEST, Clock
+from aggregator.index.query.local_days import HAS_DATE_ONLY, to_stored_date
+from aggregator.index.query.nodes import Between, Node, Not, all_of, match_ids
+from aggregator.index.query.periods import find_period
+from aggregator.utils.days import EARLIEST, Clock
 
 Unit = Literal["hour", "day", "week", "month"]
 # The time up to now that is counted by default.

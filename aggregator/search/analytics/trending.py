@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
-from aggregator.query.nodes import And, Between, Everything, Node
+from aggregator.index.query.nodes import And, Between, Everything, Node
 
 DEFAULT_WINDOW = timedelta(days=1)  # whole days, because outlets write more at some hours than at others
 DEFAULT_PAST = timedelta(days=28)  # whole weeks, because they write more on some days

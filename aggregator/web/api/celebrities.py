@@ -6,14 +6,13 @@ from fastapi import APIRouter, Query
 from pydantic import BaseModel, Field
 
 from aggregator.errors import UnknownPerson
-from aggregator.query.nodes import Between, all_of
+from aggregator.index.query.nodes import Between, all_of
 from aggregator.search.analytics.terms import Term
 from aggregator.search.namesakes import offer_id
 from aggregator.web.api.responses import documented
 from aggregator.web.requests.dependencies import CurrentContext, Slug
 from aggregator.web.requests.parameters import Cursor, Limit, TimeRangeParams
 from aggregator.web.views.clusters import MAX_CLUSTERS, ClusterSummary, hottest_clusters, recent_range
-from aggregator.web.views.lookup import newest_stories
 from aggregator.web.views.person_facts import CelebrityProfile, build_profile
 from aggregator.web.views.profile import (
     MAX_TRENDING,
@@ -24,6 +23,7 @@ from aggregator.web.views.profile import (
     typical_terms,
 )
 from aggregator.web.views.schemas import StoryPage
+from aggregator.web.views.story_loading import newest_stories
 from aggregator.web.views.timelines import PeriodParams, Timeline, build_timeline
 
 router = APIRouter(prefix="/celebrities", tags=["celebrities"])

@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Response
 from pydantic import BaseModel, ConfigDict, Field
 
-from aggregator.query.parser import MAX_QUERY_CHARS
+from aggregator.index.query.parser import MAX_QUERY_CHARS
 from aggregator.watch import Pace, Watch
 from aggregator.watch.watch import MAX_CHANNELS, MAX_NAME_CHARS, normalise_channels
 from aggregator.web.api.responses import EXAMPLES, documented, error_responses

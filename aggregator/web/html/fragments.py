@@ -10,8 +10,8 @@ from zoneinfo import ZoneInfo
 
 from markupsafe import Markup
 
-from aggregator.text.days import Clock
-from aggregator.text.templates import format_date, safe_url
+from aggregator.utils.days import Clock
+from aggregator.utils.templates import format_date, safe_url
 from aggregator.web.html import times
 
 MAX_CACHED = 1024  # of each kind

@@ -10,17 +10,17 @@ from fastapi import APIRouter, Query, Response
 from pydantic import Field
 
 from aggregator.errors import BadInput, UnknownPerson
-from aggregator.query.parser import MAX_QUERY_CHARS
-from aggregator.report import CoverageReport, build_report, parse_report_period, report_workbook
-from aggregator.report.building import EVERYTHING, MAX_PEOPLE, ReportSubject, find_subjects
-from aggregator.report.rendering import report_query
-from aggregator.report.subjects import find_printed_title, find_topic, query_topic
-from aggregator.report.typed_periods import take_typed_period
+from aggregator.index.query.parser import MAX_QUERY_CHARS
+from aggregator.search.context import AppContext
 from aggregator.search.lookup import resolve_names
-from aggregator.service.context import AppContext
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.following import people_in_query
 from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.report import CoverageReport, build_report, parse_report_period, report_workbook
+from aggregator.watch.report.building import EVERYTHING, MAX_PEOPLE, ReportSubject, find_subjects
+from aggregator.watch.report.rendering import report_query
+from aggregator.watch.report.subjects import find_printed_title, find_topic, query_topic
+from aggregator.watch.report.typed_periods import take_typed_period
 from aggregator.web.exports import MEDIA_TYPES
 from aggregator.web.html.rendering import render_page
 from aggregator.web.requests.dependencies import CurrentContext, watch_parser

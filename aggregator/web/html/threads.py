@@ -3,7 +3,7 @@
 from fastapi import APIRouter, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
-from aggregator.ranking.caveat_reading import read_caveats_by_id
+from aggregator.search.ranking.caveat_reading import read_caveats_by_id
 from aggregator.web.html.rendering import render_page
 from aggregator.web.readers import CurrentReader
 from aggregator.web.requests.dependencies import CurrentContext, ThreadId

@@ -13,19 +13,19 @@ from fastapi.responses import RedirectResponse
 
 from aggregator.errors import BadInput
 from aggregator.index import Search
+from aggregator.index.audit_log import LoggedChange
+from aggregator.index.query.nodes import Exact, any_of
 from aggregator.model import Story
 from aggregator.operations.corrections.corrector import ACTIONS, MAX_OCCUPATION_CHARS
 from aggregator.operations.corrections.event_wide import covered_stories
 from aggregator.operations.corrections.stories import topic_name
-from aggregator.query.nodes import Exact, any_of
-from aggregator.service.context import AppContext
-from aggregator.store.change_log import LoggedChange
+from aggregator.search.context import AppContext
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.requests.dependencies import ClusterId, CurrentContext, Slug, StoryId, ThreadId
 from aggregator.web.requests.forms import AnySession, Form, ReviewSession, SubmittedForm
 from aggregator.web.requests.sessions import Session
 from aggregator.web.views import corrections, threads
-from aggregator.web.views.lookup import ResourceNotFound
+from aggregator.web.views.story_loading import ResourceNotFound
 
 router = APIRouter()
 PAGE_SIZE = 50

@@ -13,7 +13,7 @@ from aggregator.digest.editing import apply_stored_edits, event_stories
 from aggregator.digest.edits import DigestEdits, load_edits
 from aggregator.digest.sections import display_title
 from aggregator.digest.updates import update_edition
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from aggregator.watch.drafts import find_missed_days, open_days
 from aggregator.web.html.editions import DIGEST_TTL_S
 from aggregator.web.requests.dependencies import digest_service

@@ -7,8 +7,8 @@ from importlib.resources import files
 from fastapi import APIRouter, Response
 
 from aggregator.operations.health.incident import load_incidents
-from aggregator.schedule.status import load_delivery_status
-from aggregator.service.context import AppContext
+from aggregator.operations.health.job_status import load_delivery_status
+from aggregator.search.context import AppContext
 from aggregator.watch.status import load_deliveries
 from aggregator.web.html.files import IMMUTABLE
 from aggregator.web.html.rendering import MANAGE_STYLE, render_page

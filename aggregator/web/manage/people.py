@@ -7,13 +7,13 @@ from fastapi import APIRouter, Request, Response
 from fastapi.responses import RedirectResponse
 
 from aggregator.errors import BadGazetteer, BadInput, UnknownPerson
+from aggregator.index.audit_log import LoggedChange
 from aggregator.model import Person
 from aggregator.operations.corrections.corrector import MAX_OCCUPATION_CHARS
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.changes.review import Review, Verdict
 from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
 from aggregator.people.gazetteer.notation import slug
-from aggregator.store.change_log import LoggedChange
 from aggregator.web.manage.corrections import redirect_to_result, render_form, submit
 from aggregator.web.reloading import ContextReloader
 from aggregator.web.requests.api_keys import ApiKey
@@ -22,7 +22,7 @@ from aggregator.web.requests.forms import Form, ReviewSession, SubmittedForm
 from aggregator.web.requests.problem import Conflict
 from aggregator.web.views import newcomers
 from aggregator.web.views.corrections import describe_tag
-from aggregator.web.views.lookup import ResourceNotFound
+from aggregator.web.views.story_loading import ResourceNotFound
 
 router = APIRouter()
 MAX_NEWCOMERS = 20

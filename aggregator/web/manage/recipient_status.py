@@ -7,9 +7,9 @@ from aggregator.channels import Channel
 from aggregator.channels.consent import get_answer, may_ask_again
 from aggregator.channels.subscriptions import has_unsubscribed
 from aggregator.digest.render import format_day
-from aggregator.service.context import AppContext
+from aggregator.digest.sending.recipients import DigestRecipient, load_recipients
+from aggregator.search.context import AppContext
 from aggregator.watch.digest_log import DigestLog
-from aggregator.watch.digest_recipients import DigestRecipient, load_recipients
 from aggregator.watch.digests import digest_channels
 
 

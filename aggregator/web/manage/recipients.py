@@ -8,14 +8,14 @@ from fastapi.responses import RedirectResponse
 from aggregator.channels import Channel, Sender, parse_channel
 from aggregator.channels.consent import get_answer
 from aggregator.channels.subscriptions import has_unsubscribed
-from aggregator.errors import BadInput, BadSetting
-from aggregator.service.context import AppContext
-from aggregator.store.change_log import log_change
-from aggregator.watch.digest_recipients import (
+from aggregator.digest.sending.recipients import (
     add_recipients,
     find_recipient,
     remove_recipient,
 )
+from aggregator.errors import BadInput, BadSetting
+from aggregator.index.audit_log import log_change
+from aggregator.search.context import AppContext
 from aggregator.watch.recipients import start_digest
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.manage.mail_limits import ask_again, ask_once, require_web_address

@@ -4,7 +4,7 @@ import secrets
 from hashlib import blake2b
 from typing import Any
 
-from aggregator.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 from aggregator.web.manage.mail_limits import DAILY_LIMIT, KIND
 from aggregator.web.requests.forms import SubmittedForm
 

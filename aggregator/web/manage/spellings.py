@@ -4,11 +4,11 @@ from typing import Any, get_args
 
 from fastapi import APIRouter, Request, Response
 
+from aggregator.crawl.schedule.people_changes import is_retag_pending
 from aggregator.errors import BadInput
 from aggregator.operations.corrections.spellings import SpellingReview
 from aggregator.people.gazetteer.changes.operations import SetSpellings
 from aggregator.people.gazetteer.spelling_rules import SpellingRule, SpellingUse
-from aggregator.schedule.people_changes import is_retag_pending
 from aggregator.web.manage.corrections import redirect_to_result, render_form, submit
 from aggregator.web.requests.dependencies import CurrentContext, CurrentReloader, Slug
 from aggregator.web.requests.forms import Form, ReviewSession, SubmittedForm

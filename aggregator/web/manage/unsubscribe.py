@@ -10,13 +10,13 @@ from aggregator.channels import Channel, parse_channel
 from aggregator.channels.consent import OPERATOR_SERIES, MailConsent, find_consent, load_consent, set_answer
 from aggregator.channels.subscriptions import MailSubscription, find_subscription, set_active
 from aggregator.errors import AggregatorError
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from aggregator.watch import list_watches
 from aggregator.watch.recipients import confirm_address, start_digest
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.requests.dependencies import CurrentContext, digest_service
 from aggregator.web.requests.forms import Form
-from aggregator.web.views.lookup import ResourceNotFound
+from aggregator.web.views.story_loading import ResourceNotFound
 
 router = APIRouter()
 Token = Annotated[str, Path(max_length=64)]

@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 
 from aggregator.channels import Channel
 from aggregator.channels.consent import get_answer, may_ask_again
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from aggregator.watch import Watch, store
 from aggregator.watch.reports import delivery_log
 from aggregator.watch.state import load_state

@@ -6,11 +6,11 @@ from itertools import accumulate
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
+from aggregator.index.query.unknown_names import is_full_name
 from aggregator.model import Person
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.rosters import parse_reference
 from aggregator.people.spelling.fold import key
-from aggregator.query.unknown_names import is_full_name
 from aggregator.search.lookup import NEAREST, find_name
 from aggregator.search.namesakes import offer_id
 

@@ -3,7 +3,7 @@
 from hashlib import blake2b
 
 from aggregator.index import Index
-from aggregator.store.entries import READER_KIND
+from aggregator.utils.store.entries import READER_KIND
 
 
 def entry_key(token: str) -> str:

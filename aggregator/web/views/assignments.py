@@ -2,17 +2,17 @@
 
 from dataclasses import dataclass
 
-from aggregator.dedupe.assignments import MANUAL_PREFIX
+from aggregator.clusters.dedupe.assignments import MANUAL_PREFIX
 from aggregator.index import Search
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
-from aggregator.query.nodes import Exact
-from aggregator.service.context import AppContext
-from aggregator.text.printable import sanitize
+from aggregator.search.context import AppContext
+from aggregator.utils.printable import sanitize
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import log_write
 from aggregator.web.requests.problem import Conflict
 from aggregator.web.views.corrections import corrector
-from aggregator.web.views.lookup import ResourceNotFound
+from aggregator.web.views.story_loading import ResourceNotFound
 
 
 @dataclass(frozen=True, slots=True)

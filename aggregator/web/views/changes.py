@@ -5,7 +5,7 @@ from datetime import datetime
 
 from aggregator.model import EditKind, Revision, Story
 from aggregator.revisions.worddiff import DiffSegment, diff
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 from aggregator.web.views.excerpt_diff import diff_excerpts
 
 

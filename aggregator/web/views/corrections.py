@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index import Search
+from aggregator.index.audit_log import LoggedChange, load_changes
+from aggregator.index.query.nodes import Between, Exact, all_of, any_of
 from aggregator.model import Person, Story, TaggedPerson
 from aggregator.operations.corrections.corrector import Corrector, can_be_undone, concerns_story
 from aggregator.operations.corrections.event_wide import is_event_wide
 from aggregator.people.describe import describe_tagged
-from aggregator.query.nodes import Between, Exact, all_of, any_of
-from aggregator.service.context import AppContext
-from aggregator.store.change_log import LoggedChange, load_changes
-from aggregator.text.printable import sanitize
+from aggregator.search.context import AppContext
+from aggregator.utils.printable import sanitize
 from aggregator.web.requests.api_keys import ApiKey
 
 MERGE_WINDOW = timedelta(days=7)  # before and after an event, for the events that are offered for a merge

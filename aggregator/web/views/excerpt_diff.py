@@ -5,7 +5,7 @@ from itertools import groupby
 
 from aggregator.digest.excerpt import MAX_CHARS, MAX_SHARE
 from aggregator.revisions.worddiff import DiffSegment, diff
-from aggregator.text.printable import sanitize
+from aggregator.utils.printable import sanitize
 
 MAX_COMPARED_CHARS = 8000  # of each version, from the first difference on
 MIN_MOVED_WORDS = 5  # fewer words may be somewhere in the other version by chance

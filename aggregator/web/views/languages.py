@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from aggregator.index import Hit
 from aggregator.index.base import MAX_BUCKETS
-from aggregator.query.nodes import Exact, all_of, any_of
-from aggregator.ranking.describe import choose_headline
-from aggregator.ranking.reader import is_foreign
-from aggregator.service.context import AppContext
+from aggregator.index.query.nodes import Exact, all_of, any_of
+from aggregator.search.context import AppContext
+from aggregator.search.ranking.describe import choose_headline
+from aggregator.search.ranking.reader import is_foreign
 from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_stories
 from aggregator.web.views.quotations import quote_story
 from aggregator.web.views.serializers import serialize_hit

@@ -10,22 +10,22 @@ from functools import lru_cache
 from itertools import islice
 
 from aggregator.errors import BadGazetteer, BadInput
+from aggregator.index.audit_log import LoggedChange
 from aggregator.people.gazetteer.changes.operations import Add, Operation
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
 from aggregator.people.unknown.similar_names import Guess
 from aggregator.search.analytics.newcomers import CachedProposal, Context, Proposal, Proposals, reason
-from aggregator.service.context import MAX_ECHOED_CHARS, AppContext
-from aggregator.store.change_log import LoggedChange
-from aggregator.text.printable import sanitize
+from aggregator.search.context import MAX_ECHOED_CHARS, AppContext
+from aggregator.utils.printable import sanitize
 from aggregator.web.reloading import ContextReloader
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import log_write
 from aggregator.web.requests.problem import Conflict, WriteFailed
 from aggregator.web.views.corrections import corrector
-from aggregator.web.views.lookup import ResourceNotFound
 from aggregator.web.views.schemas import PersonRef
+from aggregator.web.views.story_loading import ResourceNotFound
 
 log = logging.getLogger(__name__)
 

@@ -6,10 +6,8 @@ from datetime import timedelta
 
 from aggregator.index import Search
 from aggregator.index.base import MAX_BUCKETS
+from aggregator.index.query.nodes import Between, Exact, Node, Not, all_of, any_of
 from aggregator.model import Person
-from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of
-from aggregator.report.chronology import ChronologyBuilder
-from aggregator.report.sections import Chronology, ReportPeriod
 from aggregator.search.analytics.timeline import (
     Period,
     Unit,
@@ -17,10 +15,12 @@ from aggregator.search.analytics.timeline import (
     choose_counted_range,
     count_over_time,
 )
-from aggregator.service.context import AppContext
-from aggregator.text.days import Clock
-from aggregator.web.views.lookup import disambiguate_names
+from aggregator.search.context import AppContext
+from aggregator.utils.days import Clock
+from aggregator.watch.report.chronology import ChronologyBuilder
+from aggregator.watch.report.sections import Chronology, ReportPeriod
 from aggregator.web.views.person_news import MAX_COMPANIONS, CoveredPerson
+from aggregator.web.views.story_loading import disambiguate_names
 
 MAX_COMPANION_CANDIDATES = 60  # those whom the stories name most often
 

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from aggregator.index import Search
-from aggregator.query.keywords import FACET_HEADINGS, KEYWORDS
-from aggregator.query.nodes import (
+from aggregator.index.query.keywords import FACET_HEADINGS, KEYWORDS
+from aggregator.index.query.nodes import (
     And,
     Everything,
     Exact,
@@ -16,14 +16,14 @@ from aggregator.query.nodes import (
     wanted_values,
     without_preferences,
 )
-from aggregator.query.periods import find_period
-from aggregator.query.states import COPY
+from aggregator.index.query.periods import find_period
+from aggregator.index.query.states import COPY
 from aggregator.search import SearchResult
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from aggregator.web.requests.parameters import FILTER_FIELDS, SearchParams
-from aggregator.web.views.lookup import FACETS, display_value, facet_counts
 from aggregator.web.views.quotations import CLAIM_FILTER_NAMES
 from aggregator.web.views.schemas import FacetCount
+from aggregator.web.views.story_loading import FACETS, display_value, facet_counts
 
 MAX_CHOICES = 8  # in a group of the menu, and in the list of people
 HEADINGS = {"claim": "Labels", **FACET_HEADINGS}

@@ -6,17 +6,18 @@ from functools import partial
 
 from aggregator.digest.excerpt import MAX_SHARE
 from aggregator.index.prefetch import prefetching
+from aggregator.index.query.nodes import Or, Words, conditions
 from aggregator.model import Role
 from aggregator.people.spelling.fold import key
-from aggregator.query.nodes import Or, Words, conditions
 from aggregator.search import SearchResult
 from aggregator.search.appearances import show_appearances
+from aggregator.search.context import AppContext
 from aggregator.search.top_events import reduce_to_period
 from aggregator.search.untagged import UntaggedHeadlines
-from aggregator.service.context import AppContext
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests.parameters import FilterParams, PagedSearchParams, SearchParams, run_search, spell_out_year
-from aggregator.web.views import lookup, mutes
+from aggregator.web.views import mutes
+from aggregator.web.views import story_loading as lookup
 from aggregator.web.views.cards import EventCard, story_cards
 from aggregator.web.views.followed import search_key
 from aggregator.web.views.groups import match_groups

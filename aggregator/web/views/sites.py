@@ -4,16 +4,16 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Literal
 
+from aggregator.crawl.schedule.disabled_sites import load_disabled
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
-from aggregator.operations.crawl_history import load_histories
-from aggregator.operations.disabled_sites import load_disabled
+from aggregator.index.query.nodes import Everything
+from aggregator.index.query.visibility import NOT_HISTORY
 from aggregator.operations.health.failing import load_site_states
 from aggregator.operations.health.findings import period_boundaries, silent_for
-from aggregator.operations.site_status import format_status
-from aggregator.operations.site_summary import SiteGroup, format_totals, group_sites
-from aggregator.query.nodes import Everything
-from aggregator.query.visibility import NOT_HISTORY
-from aggregator.service.context import AppContext
+from aggregator.pipeline.stats.history import load_histories
+from aggregator.pipeline.stats.site_status import format_status
+from aggregator.pipeline.stats.site_summary import SiteGroup, format_totals, group_sites
+from aggregator.search.context import AppContext
 
 SITES_TTL_S = 60
 

@@ -4,16 +4,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from aggregator.index import Hit, Search
+from aggregator.index.query.nodes import Exact, Not, all_of, match_ids
 from aggregator.model import Story
-from aggregator.query.nodes import Exact, Not, all_of, match_ids
-from aggregator.ranking.caveat_reading import read_caveats
-from aggregator.ranking.caveats import Caveats
-from aggregator.ranking.events import NOT_WITHDRAWN
 from aggregator.search import SearchRequest, SearchResult
 from aggregator.search.analytics.coverage_counts import count_coverage
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
+from aggregator.search.ranking.caveat_reading import read_caveats
+from aggregator.search.ranking.caveats import Caveats
+from aggregator.search.ranking.events import NOT_WITHDRAWN
 from aggregator.web.readers import ReaderState
-from aggregator.web.views import lookup, mutes
+from aggregator.web.views import mutes
+from aggregator.web.views import story_loading as lookup
 from aggregator.web.views.cards import EventCard, find_summary, stories_with_pictures, story_cards
 from aggregator.web.views.hidden_outlets import OutletFilter
 from aggregator.web.views.person_news import NOT_PROMOTION, find_latest

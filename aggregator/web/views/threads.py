@@ -3,21 +3,21 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from aggregator.clusters.threads.records import current_thread_id
 from aggregator.index import Search
+from aggregator.index.query.nodes import Between, Exact, Node, all_of
 from aggregator.model import Thread, ThreadEvent
-from aggregator.query.nodes import Between, Exact, Node, all_of
 from aggregator.search.analytics.timeline import Period, count_over_time
+from aggregator.search.context import AppContext
 from aggregator.search.threads import find_threads, get_thread
-from aggregator.service.context import AppContext
-from aggregator.text.printable import sanitize
-from aggregator.text.templates import safe_url
-from aggregator.threads.records import current_thread_id
+from aggregator.utils.printable import sanitize
+from aggregator.utils.templates import safe_url
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import log_write
 from aggregator.web.views.corrections import corrector
-from aggregator.web.views.lookup import ResourceNotFound
 from aggregator.web.views.quotations import QuotedEvidence, quote_citation
 from aggregator.web.views.schemas import PersonTag
+from aggregator.web.views.story_loading import ResourceNotFound
 
 THREAD_TTL_S = 60
 MAX_THREADS = 20  # per response

@@ -7,10 +7,10 @@ from pydantic import BaseModel, Field
 
 from aggregator.errors import BadInput
 from aggregator.index import Search
-from aggregator.query.nodes import Node
+from aggregator.index.query.nodes import Node
 from aggregator.search.analytics.timeline import EVER, Period, Unit, choose_counted_range, count_over_time
-from aggregator.service.context import AppContext
-from aggregator.text.days import Clock
+from aggregator.search.context import AppContext
+from aggregator.utils.days import Clock
 from aggregator.web.requests.parameters import TimeRangeParams
 
 

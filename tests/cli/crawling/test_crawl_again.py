@@ -12,8 +12,8 @@ from aggregator.cli.terminal.progress import explain_idle_crawl
 from aggregator.errors import BadInput
 from aggregator.index import open_index
 from aggregator.model import PageRecord
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.text.urls import canonical
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.utils.urls import canonical
 from tests.support.articles import make_article_html
 from tests.support.mock_site import MockResponse, MockSite
 from tests.support.project import Project

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import ArchiveWriter, run_name, unfinished_files
 from aggregator.config import Config
 from aggregator.model import Page
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.journal import Journal
+from aggregator.pipeline.archive.runs import ArchiveWriter, run_name, unfinished_files
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories

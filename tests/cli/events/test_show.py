@@ -9,8 +9,8 @@ import pytest
 from aggregator.attribution import Attributor, load
 from aggregator.cli.events import show
 from aggregator.index import open_index
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
-from aggregator.query.nodes import Exact
 from tests.support.cli import CliRunner
 from tests.support.coverage import make_story_at_url
 from tests.support.newsroom import NOON

@@ -5,7 +5,7 @@ import pytest
 import aggregator
 from aggregator.config import Config
 from aggregator.index import open_configured_index
-from aggregator.programs.assistants import AssistantTools
+from aggregator.python_api.mcp_server import AssistantTools
 from tests.support.backends import put_and_group
 from tests.support.threads import DIVORCE, get_threads, make_thread_stories
 

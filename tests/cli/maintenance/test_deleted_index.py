@@ -6,10 +6,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from aggregator.archive.runs import ArchiveWriter
 from aggregator.index import open_index
 from aggregator.index.lost_stories import find_loss
 from aggregator.model import Page, PageRecord
+from aggregator.pipeline.archive.runs import ArchiveWriter
 from tests.support.backends import request_json, temporary_server_index
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -63,7 +63,7 @@ def test_the_checks_advise_a_replay_until_it_has_restored_the_stories(run, addre
 
 def test_a_crawl_advises_a_replay_and_goes_on(run, address, story, monkeypatch):
     crawls = []
-    monkeypatch.setattr("aggregator.pipeline.crawl.crawl", lambda _, names, **options: crawls.append(names))
+    monkeypatch.setattr("aggregator.crawl.launch.crawl", lambda _, names, **options: crawls.append(names))
     delete_index(address)
     result = run("crawl")
     assert ADVICE in result.stderr

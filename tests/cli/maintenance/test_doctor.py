@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import INCOMING, QUARANTINE, ArchiveWriter
 from aggregator.errors import IndexBehind
 from aggregator.fetch.identity import DEFAULT_CONTACT
 from aggregator.model import Page
-from aggregator.pipeline import doctor
+from aggregator.operations import doctor
+from aggregator.pipeline.archive.runs import INCOMING, QUARANTINE, ArchiveWriter
 from tests.support.cli import CliRunner
 
 Usage = namedtuple("Usage", "total used free")

@@ -31,7 +31,9 @@ def test_the_removal_from_the_index_is_reported_before_the_archive_is_read(
     run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert "left the index" not in run("forget", URL, "--dry-run").stderr
-    monkeypatch.setattr("aggregator.archive.runs.walk_files", Mock(side_effect=ArchiveFull("the disk has failed")))
+    monkeypatch.setattr(
+        "aggregator.pipeline.archive.runs.walk_files", Mock(side_effect=ArchiveFull("the disk has failed"))
+    )
     assert re.search("(?s)1 story has left the index.*the disk has failed", run("forget", URL, "--yes").stderr)
     assert "bakery" not in list_stored_slugs(run)
 

@@ -13,10 +13,10 @@ from aggregator.index import open_configured_index
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns, save_takedown
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.unfinished import list_abandoned, save_unfinished
-from aggregator.store.holder import LeaseHolder
-from aggregator.store.lease import LeaseManager
-from aggregator.text.files import replace_file
-from aggregator.text.urls import canonical
+from aggregator.utils.files import replace_file
+from aggregator.utils.store.holder import LeaseHolder
+from aggregator.utils.store.lease import LeaseManager
+from aggregator.utils.urls import canonical
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 URL = canonical("https://www.quaystreet.example/celebrity/bakery")

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.crawl.discovery.state import DiscoveryState
 from aggregator.index import open_index
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.crawl_history import record_crawl
 from aggregator.operations.health import check_health
-from aggregator.spiders.discovery.state import DiscoveryState
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.history import record_crawl
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.newsroom import make_full_story

@@ -9,11 +9,11 @@ from typing import Any
 import pytest
 
 from aggregator.cli.maintenance import health
+from aggregator.crawl.discovery.state import DiscoveryState
 from aggregator.drops import QUARANTINED, TakedownRequested
 from aggregator.index import open_index
 from aggregator.model import PageRecord, Rejection
 from aggregator.pipeline.specs import Spec
-from aggregator.spiders.discovery.state import DiscoveryState
 from tests.support.cli import CliRunner
 from tests.support.durations import DAY, HOUR
 

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive import runs
-from aggregator.archive.runs import DONE, QUARANTINE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.index import open_configured_index
 from aggregator.model import Page
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.crawl_history import load_histories, record_crawl
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.runs import DONE, QUARANTINE, ArchiveWriter
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.history import load_histories, record_crawl
 from tests.support.cli import CliRunner
 
 NOW = datetime(2026, 11, 23, 9, tzinfo=UTC)

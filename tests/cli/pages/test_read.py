@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.crawl.pages import single_fetch as visit
 from aggregator.pipeline.exports import READ_FIELDS
-from aggregator.spiders.support import visit
 from tests.support.cli import CliRunner
 
 URL = "https://www.quaystreet.example/celebrity/odalys-merrowick-opens-a-bakery"

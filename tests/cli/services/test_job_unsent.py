@@ -9,8 +9,8 @@ import time_machine
 
 from aggregator.channels import Sender
 from aggregator.channels.message import NotDelivered
+from aggregator.crawl.schedule.timing.history import JobHistory
 from aggregator.index import open_index
-from aggregator.schedule.timing.history import JobHistory
 from aggregator.watch import report_messages
 from tests.support.cli import CliRunner
 from tests.support.durations import DAY

@@ -9,13 +9,13 @@ import pytest
 
 from aggregator.cli.crawling.crawl import _due_sites
 from aggregator.config import Config
+from aggregator.crawl import launch as crawling
+from aggregator.crawl.schedule.timing.history import JobHistory
+from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.fetch.host_pauses import save_pauses
 from aggregator.index import open_index
-from aggregator.pipeline import crawl as crawling
-from aggregator.schedule.timing.history import JobHistory
-from aggregator.schedule.timing.plan import Plan
-from aggregator.store.holder import LeaseHolder
-from aggregator.store.lease import LeaseManager
+from aggregator.utils.store.holder import LeaseHolder
+from aggregator.utils.store.lease import LeaseManager
 from tests.support.cli import CliRunner
 
 

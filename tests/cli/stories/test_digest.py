@@ -9,8 +9,8 @@ import pytest
 from aggregator.channels import parse_channel
 from aggregator.digest import composing
 from aggregator.digest.formats import FILE_FORMATS
+from aggregator.digest.sending.recipients import add_recipients, set_first_day
 from aggregator.index import open_index
-from aggregator.watch.digest_recipients import add_recipients, set_first_day
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories

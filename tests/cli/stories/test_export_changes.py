@@ -8,7 +8,7 @@ import pytest
 
 import aggregator
 from aggregator.index import open_index
-from aggregator.text.urls import story_id
+from aggregator.utils.urls import story_id
 from tests.support.backends import fill_index, request_json, temporary_server_index
 from tests.support.stories import make_story
 from tests.support.story_copy import parse_rows

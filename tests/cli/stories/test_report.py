@@ -74,7 +74,7 @@ def test_weekdays_that_begin_today_are_those_of_last_week(
 def test_the_bars_of_a_chart_of_several_years_have_the_year(
     run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("aggregator.report.sections.PersonCoverage.has_chart", True)
+    monkeypatch.setattr("aggregator.watch.report.sections.PersonCoverage.has_chart", True)
     path = populated_dir / "years.xlsx"
     run("report", "tavi b", "--since", "2024-01-01", "--until", "2026-11-30", "--out", str(path))
     with ZipFile(path) as book:

@@ -3,9 +3,9 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import INCOMING, ArchiveWriter
 from aggregator.cli.terminal.formatting import format_size
 from aggregator.model import Page
+from aggregator.pipeline.archive.runs import INCOMING, ArchiveWriter
 from tests.support.cli import CliRunner
 
 PAGE = Page("https://www.quaystreet.example/a", b"<p>x</p>", "quaystreet", datetime(2026, 11, 20, tzinfo=UTC))

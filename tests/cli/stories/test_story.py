@@ -11,8 +11,8 @@ from aggregator.cli.stories import revisions
 from aggregator.index import open_index
 from aggregator.model import Absence, Notice, PageRecord, Story
 from aggregator.revisions.merge import merge_story
-from aggregator.text.days import Clock
-from aggregator.text.urls import canonical
+from aggregator.utils.days import Clock
+from aggregator.utils.urls import canonical
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.newsroom import BODY, NOON, make_full_story

@@ -5,7 +5,7 @@ import pytest
 from rich.console import Console
 
 from aggregator.cli.terminal import progress
-from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline.stats.counts import CrawlCounts
 
 
 def make_counts() -> dict[str, CrawlCounts]:

@@ -9,11 +9,23 @@ import pytest
 from aggregator.index import Search, open_index
 from aggregator.index.elastic.clause_limit import MAX_CLAUSES, count_clauses, merge_lists
 from aggregator.index.elastic.query import compile_query
+from aggregator.index.query.nodes import (
+    And,
+    Constant,
+    Exact,
+    Node,
+    Not,
+    Or,
+    Phrase,
+    Preferring,
+    Weighted,
+    Words,
+    any_of,
+)
+from aggregator.index.query.states import removal_term
+from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.people.gazetteer.notation import slug
-from aggregator.query.nodes import And, Constant, Exact, Node, Not, Or, Phrase, Preferring, Weighted, Words, any_of
-from aggregator.query.states import removal_term
-from aggregator.query.unknown_names import match_unknown_name
-from aggregator.search.ranking import match_person
+from aggregator.search.scoring import match_person
 from tests.support.backends import SERVERS, temporary_server_index
 from tests.support.rosters import OUTSIDER, make_artist_story, make_many_names
 

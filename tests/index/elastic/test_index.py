@@ -17,8 +17,8 @@ from aggregator.index.cursor import encode_cursor
 from aggregator.index.elastic import ElasticIndex
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, mapping, settings, story_document
 from aggregator.index.elastic.writes import BulkAction, DocumentsRejected, bulk_write
+from aggregator.index.query.nodes import And, Everything, Exact, Node, Not, Or, Words
 from aggregator.model import UnlinkedName
-from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words
 from tests.support.backends import request_json
 from tests.support.fault_proxy import FaultProxy
 from tests.support.stories import day, make_page_record, make_story, make_wire_story

@@ -14,8 +14,8 @@ from aggregator.errors import BadInput
 from aggregator.index import Search, open_index
 from aggregator.index.elastic import point_in_time
 from aggregator.index.prefetch import prefetching
+from aggregator.index.query.nodes import Everything, Words
 from aggregator.index.timing import with_timing
-from aggregator.query.nodes import Everything, Words
 from tests.support.backends import temporary_server_index
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.stories import make_story

@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.index.elastic.query import MAX_DEPTH, MAX_TERM_CLAUSES, compile_query, without_duplicates
-from aggregator.query.nodes import (
+from aggregator.index.query.nodes import (
     And,
     Best,
     Between,
@@ -26,7 +26,7 @@ from aggregator.query.nodes import (
     Words,
     all_of,
 )
-from aggregator.query.visibility import including_hidden
+from aggregator.index.query.visibility import including_hidden
 
 START = datetime(1970, 1, 2, tzinfo=UTC)
 END = datetime(1970, 1, 3, tzinfo=UTC)

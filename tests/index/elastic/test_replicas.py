@@ -6,7 +6,7 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from aggregator.index import Search, open_index
-from aggregator.query.nodes import Phrase
+from aggregator.index.query.nodes import Phrase
 from tests.support.backends import put_and_group
 from tests.support.search_gateway import error_reply, run_gateway
 from tests.support.stories import make_story

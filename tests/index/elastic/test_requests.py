@@ -9,11 +9,11 @@ import pytest
 from elastic_transport import Transport
 
 from aggregator.config import Config
+from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.index import Search, open_index
+from aggregator.index.query.nodes import Between, Exact, Not, all_of
 from aggregator.pipeline.run import Run
-from aggregator.query.nodes import Between, Exact, Not, all_of
-from aggregator.schedule.timing.plan import Plan
-from aggregator.store.entries import update_entry
+from aggregator.utils.store.entries import update_entry
 from tests.support.backends import put_and_group, temporary_server_index
 from tests.support.inline_crawl import inline_workers
 from tests.support.old_schemas import downgrade

@@ -7,7 +7,7 @@ import pytest
 from aggregator.index.elastic import scans
 from aggregator.index.elastic.server import ElasticServer
 from aggregator.index.elastic.story_cache import ElasticStoryCache
-from aggregator.query.nodes import Everything, Exact
+from aggregator.index.query.nodes import Everything, Exact
 from tests.support.stories import make_story
 
 pytestmark = pytest.mark.elasticsearch

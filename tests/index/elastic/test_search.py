@@ -9,7 +9,7 @@ from aggregator.index import Search
 from aggregator.index.base import Facet
 from aggregator.index.elastic.mapping import story_document
 from aggregator.index.elastic.search import ElasticSearcher
-from aggregator.query.nodes import Everything, Words
+from aggregator.index.query.nodes import Everything, Words
 from tests.support.stories import day, make_story
 
 IS_DUPLICATE = {"exists": {"field": "duplicate_of"}}

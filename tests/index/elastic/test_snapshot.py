@@ -11,7 +11,7 @@ import pytest
 
 from aggregator.index import Search
 from aggregator.index.elastic import ElasticIndex
-from aggregator.query.nodes import Words
+from aggregator.index.query.nodes import Words
 from tests.support.backends import request_json, temporary_server_index
 from tests.support.console_examples import Shell
 from tests.support.mock_site import MockSite

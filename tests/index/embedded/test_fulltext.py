@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.index.embedded.fulltext import FulltextIndex
 from aggregator.index.embedded.fulltext_query import compile_query
-from aggregator.query.nodes import Exact
+from aggregator.index.query.nodes import Exact
 from tests.support.stories import make_story
 
 

@@ -7,8 +7,8 @@ import pytest
 
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
-from aggregator.query.analysis import fuzzy_matches
-from aggregator.query.nodes import Fuzzy
+from aggregator.index.query.analysis import fuzzy_matches
+from aggregator.index.query.nodes import Fuzzy
 from tests.support.stories import make_story
 
 

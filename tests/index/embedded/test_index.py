@@ -17,7 +17,7 @@ from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot, FulltextWriter
 from aggregator.index.embedded.indexer import lock_timeout_s
-from aggregator.query.nodes import Between, Everything, Words
+from aggregator.index.query.nodes import Between, Everything, Words
 from tests.support.old_schemas import UNDO_SCHEMA_6
 from tests.support.stories import make_story
 from tests.support.waiting import WAIT_LIMIT_S

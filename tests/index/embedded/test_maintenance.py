@@ -23,7 +23,7 @@ from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.embedded.rebuild import FulltextRebuilder
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
-from aggregator.query.nodes import Everything, Words
+from aggregator.index.query.nodes import Everything, Words
 from tests.support.power_cuts import FlushedDisk
 from tests.support.stories import day, make_story, make_wire_story
 from tests.support.waiting import WAIT_LIMIT_S

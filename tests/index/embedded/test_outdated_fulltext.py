@@ -9,7 +9,7 @@ from aggregator.index.embedded import index as embedded
 from aggregator.index.embedded import indexer
 from aggregator.index.embedded.fulltext import FOLDER_PREFIX, OUTDATED_PREFIX
 from aggregator.index.maintenance import upgrade_fulltext
-from aggregator.query.nodes import Phrase
+from aggregator.index.query.nodes import Phrase
 from tests.support.stories import make_story
 
 SEARCH = Search(Phrase("the harbour", is_exact=True))

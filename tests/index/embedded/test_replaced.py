@@ -8,9 +8,9 @@ from types import SimpleNamespace
 import pytest
 
 from aggregator.config import Config
+from aggregator.crawl.schedule.background import run_in_background
 from aggregator.errors import IndexReplaced
 from aggregator.index import open_index
-from aggregator.schedule.background import run_in_background
 from tests.support.backends import fill_index
 from tests.support.newsroom import make_full_story
 from tests.support.waiting import WAIT_LIMIT_S

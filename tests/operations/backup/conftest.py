@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import QUARANTINE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.model import PageRecord
+from aggregator.pipeline.archive.runs import QUARANTINE, ArchiveWriter
 from tests.support.archive_runs import make_numbered_page
 from tests.support.backups import make_config_in
 from tests.support.newsroom import NOON, PEOPLE, make_full_story

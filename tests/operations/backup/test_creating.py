@@ -8,14 +8,14 @@ from threading import Event, Thread
 
 import pytest
 
-from aggregator.archive import runs
-from aggregator.archive.removal import remove_pages
-from aggregator.archive.runs import DONE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Everything
 from aggregator.operations.backup import create_backup, find_latest_backup, restore, verify_backup
-from aggregator.query.nodes import Everything
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.page_removal import remove_pages
+from aggregator.pipeline.archive.runs import DONE, ArchiveWriter
 from tests.support.archive_runs import make_numbered_page
 from tests.support.backups import NOW, make_config_in
 from tests.support.newsroom import make_full_story

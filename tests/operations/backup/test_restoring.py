@@ -11,15 +11,15 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.compaction import compact
-from aggregator.archive.locks import try_lock
-from aggregator.archive.runs import DONE, QUARANTINE, ArchiveWriter, list_files, read_pages
 from aggregator.config import Config, project
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
+from aggregator.index.query.nodes import Everything, Words
 from aggregator.model import Story
 from aggregator.operations.backup import BackupResult, create_backup, restore, restore_project, verify_backup
-from aggregator.query.nodes import Everything, Words
+from aggregator.pipeline.archive.compaction import compact
+from aggregator.pipeline.archive.runs import DONE, QUARANTINE, ArchiveWriter, list_files, read_pages
+from aggregator.utils.file_locks import try_lock
 from tests.support.archive_runs import make_numbered_page
 from tests.support.backends import temporary_server_index
 from tests.support.backups import NOW, make_config_in

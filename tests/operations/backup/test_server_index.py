@@ -15,11 +15,11 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, copying, open_index
 from aggregator.index.elastic.stories import ElasticStories
 from aggregator.index.embedded.snapshot_file import SnapshotFile
+from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import PageRecord, Story
 from aggregator.operations.backup import BackupResult, RestoredStories, create_backup, restore, verify_backup
 from aggregator.operations.backup.server_index import restore_index
-from aggregator.query.visibility import ALL_STORED
 from tests.support.backends import clear_server_index, put_and_group, temporary_server_index
 from tests.support.backups import NOW, make_config_in
 from tests.support.cli import run_in_subprocess

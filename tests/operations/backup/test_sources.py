@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
-from aggregator.archive.runs import QUARANTINE, ArchiveWriter, list_files
 from aggregator.config import Config, project
 from aggregator.errors import BadInput
 from aggregator.index import open_index
 from aggregator.operations.backup import BackupResult, create_backup, restore, restore_project, verify_backup
+from aggregator.pipeline.archive.runs import QUARANTINE, ArchiveWriter, list_files
 from tests.support.archive_runs import make_numbered_page
 from tests.support.backups import NOW, make_config_in
 

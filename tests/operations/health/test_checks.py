@@ -10,9 +10,9 @@ import pytest
 
 from aggregator.index import Index
 from aggregator.model import PageRecord
-from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.health import Incident, check_health, failing, load_incidents
 from aggregator.operations.health.incident import save_incident
+from aggregator.pipeline.stats.counts import CrawlCounts
 from tests.support.site_health import (
     HEALTHY,
     NOW,

@@ -1,4 +1,4 @@
-"""Whether no site delivers follows from the latest crawls. `tests/schedule/test_lives.py` has the usual cases."""
+"""Whether no site delivers follows from the latest crawls. `tests/crawl/schedule/test_lives.py` has the usual cases."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.crawl_history import load_histories, record_crawl, record_replay
 from aggregator.operations.health.failed_crawls import find_failed_crawls
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.history import load_histories, record_crawl, record_replay
 from tests.support.clock import NOON
 
 WORKS = CrawlCounts(sources=1, discovered=1, fetched=1, new=1)

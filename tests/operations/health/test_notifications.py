@@ -16,9 +16,9 @@ from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.index import Index
-from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.health import check_and_notify, check_health, send_notifications
 from aggregator.operations.health.notifications import build_notification
+from aggregator.pipeline.stats.counts import CrawlCounts
 from tests.support.site_health import HEALTHY, NOW, make_failing_crawl, record_crawls
 
 HOUR = timedelta(hours=1)

@@ -6,10 +6,10 @@ from urllib.request import urlopen
 
 import pytest
 
+from aggregator.crawl.schedule.timing.lag import Lag
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, Search
 from aggregator.operations.metrics import IndexCollector, MetricsExporter, serve_metrics
-from aggregator.operations.metrics.lag import Lag
 from tests.support.metrics_data import make_exporter, open_index_with_crawl_stats
 from tests.support.newsroom import NOON
 from tests.support.ports import find_free_ports

@@ -8,17 +8,17 @@ from datetime import timedelta
 
 import pytest
 
-from aggregator.archive import packed, runs
-from aggregator.archive.compaction import compact
-from aggregator.archive.record_format import GZIP_WBITS, read_gzip_members
 from aggregator.digest.storage import FOLDER
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index import open_index
+from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.takedown.forget import take_down
+from aggregator.pipeline.archive import packed, runs
+from aggregator.pipeline.archive.compaction import compact
+from aggregator.pipeline.archive.record_format import GZIP_WBITS, read_gzip_members
 from aggregator.pipeline.reprocess.replay import replay
-from aggregator.query.visibility import ALL_STORED
-from aggregator.text.files import save
+from aggregator.utils.files import save
 from tests.support.archive_runs import write_past_run
 from tests.support.archived_pages import make_archived_page, make_replay_config
 from tests.support.inline_crawl import inline_workers

@@ -8,8 +8,8 @@ import pytest
 from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown
 from aggregator.model import Fetch
-from aggregator.operations.takedown.target import find_target
-from aggregator.text.urls import story_id
+from aggregator.pipeline.takedowns.target import find_target
+from aggregator.utils.urls import story_id
 from tests.support.paged_story import TITLE
 from tests.support.stories import make_story
 

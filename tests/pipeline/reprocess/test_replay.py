@@ -8,18 +8,18 @@ from pathlib import Path
 import pytest
 from scrapy.exceptions import DropItem
 
-from aggregator.archive import runs
-from aggregator.archive.compaction import compact
-from aggregator.archive.locks import try_lock
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
 from aggregator.index import open_index
 from aggregator.model import Page, Story, to_dict
-from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.compaction import compact
+from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.run import Run
+from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.stage import Item
+from aggregator.utils.file_locks import try_lock
 from pipelines.archive import Archive as ArchiveStage
 from tests.support.archive_runs import write_past_run
 from tests.support.archived_pages import (

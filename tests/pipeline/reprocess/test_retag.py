@@ -10,6 +10,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.index import Search, open_index
+from aggregator.index.query.nodes import Everything, Exact
 from aggregator.model import Story
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add, Merge
@@ -17,7 +18,6 @@ from aggregator.people.gazetteer.journal import Journal
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.reprocess import retag
 from aggregator.pipeline.reprocess.retag import RetagStats, retag_index
-from aggregator.query.nodes import Everything, Exact
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.newsroom import PEOPLE, make_full_story
 from tests.support.small_gazetteer_stage import get_gazetteer_dir

@@ -10,10 +10,10 @@ from scrapy import Selector
 from scrapy.http import HtmlResponse
 from scrapy.loader import ItemLoader
 
-from aggregator.archive import runs
 from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.model import HEADLINE, Headline, Page, to_json
+from aggregator.pipeline.archive import runs
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.spider_values.applying import apply_values
 from aggregator.pipeline.spider_values.collecting import collect_values

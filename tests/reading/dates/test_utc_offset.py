@@ -3,7 +3,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.reading.dates import utc_offset
-from aggregator.text.date_parsing import ParsedDate
+from aggregator.utils.date_parsing import ParsedDate
 
 NIGHT = ParsedDate(datetime(2026, 11, 6, 2, 24, tzinfo=UTC), True, True)
 

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.index import open_index
-from aggregator.query.nodes import Between
+from aggregator.index.query.nodes import Between
 from aggregator.search.analytics.companions import (
     EVER,
     Companion,
@@ -16,7 +16,7 @@ from aggregator.search.analytics.companions import (
     find_companions,
     split_into_periods,
 )
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.stories import day, make_person, make_story, make_wire_story
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 20, 12, tzinfo=UTC))

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.query.nodes import Everything, Exact
+from aggregator.index.query.nodes import Everything, Exact
 from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, regroup
 from tests.support.event_texts import BAKERY, GUESTS, WEDDING
 from tests.support.stories import day, make_clusterable_story, make_person

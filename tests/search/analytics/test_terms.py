@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.query.nodes import Exact
+from aggregator.index.query.nodes import Exact
 from aggregator.search.analytics.terms import count_background, find_typical_terms
 from tests.support.stories import make_mention, make_person, make_story
 

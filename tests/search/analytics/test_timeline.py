@@ -9,9 +9,9 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, open_index
-from aggregator.query.nodes import Between, Everything
+from aggregator.index.query.nodes import Between, Everything
 from aggregator.search.analytics.timeline import MAX_PERIODS, count_over_time
-from aggregator.text.days import Clock
+from aggregator.utils.days import Clock
 from tests.support.stories import make_story
 
 LONDON = ZoneInfo("Europe/London")

@@ -9,8 +9,8 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index import Index, open_index
+from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
-from aggregator.query.nodes import Exact
 from aggregator.search.analytics.trending import MIN_PROBABILITY, _rate, find_trending
 from tests.support.backends import temporary_server_index
 from tests.support.stories import day, make_person, make_story

@@ -9,10 +9,10 @@ import pytest
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
+from aggregator.index.query.nodes import Between
 from aggregator.model import Story
-from aggregator.query.nodes import Between
-from aggregator.ranking import events as ranking
-from aggregator.ranking.candidates import DAY_BUDGET, read_stories
+from aggregator.search.ranking import events as ranking
+from aggregator.search.ranking.candidates import DAY_BUDGET, read_stories
 from aggregator.web.views import front
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.paging import follow_pages

@@ -11,7 +11,7 @@ from aggregator.index import Index
 from aggregator.model import Attribution, Evidence, Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from aggregator.web.app import create_app
 from tests.support.newsroom import NOON, ODALYS, make_full_story
 from tests.support.stories import unique_body

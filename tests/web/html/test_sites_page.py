@@ -2,10 +2,10 @@
 
 from collections import Counter
 
+from aggregator.crawl.schedule.disabled_sites import set_disabled
 from aggregator.index import Index
-from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.crawl_history import record_crawl
-from aggregator.operations.disabled_sites import set_disabled
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.stats.history import record_crawl
 from tests.support.web import NOW, get_page, get_text, make_app, make_client
 
 

@@ -9,11 +9,11 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.index import Index
+from aggregator.index.audit_log import load_changes, log_change
 from aggregator.model import UnlinkedName
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.people import load
-from aggregator.service.context import AppContext
-from aggregator.store.change_log import load_changes, log_change
+from aggregator.search.context import AppContext
 from aggregator.web.manage.people import MAX_NAME_CHARS
 from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser, get_notices

@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from aggregator.config import Config
-from aggregator.schedule.work.digests import write_and_send
+from aggregator.operations.jobs.digests import write_and_send
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.forms import DRAFT_PATH, FormUser, get_notices, list_lead_outlets, parse_last_mail
 from tests.support.mail import Mailbox

@@ -7,10 +7,10 @@ from lxml import html
 
 from aggregator.config import Config
 from aggregator.index import Index
+from aggregator.index.query.nodes import Exact
 from aggregator.people import load
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.query.nodes import Exact
-from aggregator.service.context import AppContext
+from aggregator.search.context import AppContext
 from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser, get_notices
 from tests.support.lawsuit_story import load_story

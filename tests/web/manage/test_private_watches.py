@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from aggregator.store.change_log import load_changes
+from aggregator.index.audit_log import load_changes
 from aggregator.watch import Watch, add_watch, get_watch, signing_keys
 from aggregator.watch.feed import current_feed_path
 from aggregator.web.requests import api_keys

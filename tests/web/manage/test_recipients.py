@@ -6,9 +6,9 @@ import pytest
 from lxml.html import HtmlElement
 
 from aggregator.config import Config
+from aggregator.digest.sending.recipients import load_recipients
 from aggregator.index import Index
-from aggregator.store.change_log import load_changes
-from aggregator.watch.digest_recipients import load_recipients
+from aggregator.index.audit_log import load_changes
 from aggregator.watch.digests import DigestService
 from aggregator.web.manage import mail_limits
 from tests.support.durations import DAY, HOUR

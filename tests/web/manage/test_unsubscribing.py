@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.channels.subscriptions import get_subscription
 from aggregator.config import Config
-from aggregator.schedule.work.digests import write_and_send
+from aggregator.operations.jobs.digests import write_and_send
 from aggregator.watch import Watch, add_watch
 from tests.support.durations import DAY, HOUR
 from tests.support.forms import FormUser

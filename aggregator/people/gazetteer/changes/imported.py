@@ -8,7 +8,7 @@ from aggregator.model import from_dict
 from aggregator.people.gazetteer.changes.location import locate
 from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.people.gazetteer.notation import parse_alias
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 
 
 @dataclass(frozen=True, slots=True)

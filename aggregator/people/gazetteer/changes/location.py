@@ -9,7 +9,7 @@ import os
 import shutil
 from pathlib import Path
 
-from aggregator.text.files import replace_file, save
+from aggregator.utils.files import replace_file, save
 
 log = logging.getLogger(__name__)
 

@@ -11,14 +11,14 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from aggregator.archive.locks import lock_across_machines
 from aggregator.config.permissions import protect_journal
 from aggregator.errors import BadInput
 from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer.changes import location
 from aggregator.people.gazetteer.changes.operations import KINDS, ChangeRoster, Operation, Undo
-from aggregator.text import jsonlines
-from aggregator.text.files import flush_to_disk, make_folder
+from aggregator.utils import jsonlines
+from aggregator.utils.file_locks import lock_across_machines
+from aggregator.utils.files import flush_to_disk, make_folder
 
 MAX_REASON_CHARS = 1000
 MAX_ERROR_CHARS = 200

@@ -10,7 +10,7 @@ from aggregator.model import from_dict
 from aggregator.people.gazetteer.entry import FROM_USER, Entry, Provenance
 from aggregator.people.gazetteer.notation import parse_link
 from aggregator.people.gazetteer.table import SHIPPED_MARRIAGES
-from aggregator.text import jsonlines
+from aggregator.utils import jsonlines
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 COLUMNS: Mapping[str, tuple[str, ...]] = read_sections(Path(__file__).with_suffix(".txt"))
 """The accepted headers for each field, the preferred one first. "person" holds names or Wikidata items."""

@@ -15,12 +15,12 @@ from aggregator.people.gazetteer.imports.columns import COLUMNS
 from aggregator.people.gazetteer.imports.occupations import normalize_occupations
 from aggregator.people.gazetteer.imports.plain_names import is_honour
 from aggregator.people.spelling.fold import key
-from aggregator.text import tables
-from aggregator.text.encodings import detect_encoding
-from aggregator.text.files import readable_file
-from aggregator.text.json_lists import BadItem, read_items
-from aggregator.text.tables import Row as TableRow
-from aggregator.text.tables import parse_integer
+from aggregator.utils import tables
+from aggregator.utils.encodings import detect_encoding
+from aggregator.utils.files import readable_file
+from aggregator.utils.json_lists import BadItem, read_items
+from aggregator.utils.tables import Row as TableRow
+from aggregator.utils.tables import parse_integer
 
 QUERY = Path(__file__).parent.parent / "wikidata.rq"  # for Wikidata's query service
 CHUNK_CHARS = 1 << 16

@@ -21,8 +21,8 @@ from aggregator.people.gazetteer.imports.roster_rows import RosterImport, Roster
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.gazetteer.rosters import normalize_roster_name
 from aggregator.people.spelling.fold import key
-from aggregator.text import jsonlines
-from aggregator.text.files import replace_file
+from aggregator.utils import jsonlines
+from aggregator.utils.files import replace_file
 
 DEFAULT_MIN_SITELINKS = 20  # about 60,000 entertainers and athletes have this many Wikipedia articles
 

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import load_vocabulary
-from aggregator.text import tables
-from aggregator.text.wordlists import load_dictionary
+from aggregator.utils import tables
+from aggregator.utils.wordlists import load_dictionary
 
 MAX_NAME_WORDS = 6
 SAMPLE_LINES = 100  # by which a file is judged

@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from aggregator.text.wordlists import read_sections
+from aggregator.utils.wordlists import read_sections
 
 _HONOURS = read_sections(Path(__file__).with_name("honours.txt"))
 # The marks must stand at the edges of words, unlike the apostrophes in "O'Dell D'Arcy".

@@ -1,0 +1,200 @@
+"""Gives the removal of a person to the stories that later join the corrected event or its thread, or name a namesake.
+
+The clusterer marks a correction as due before it saves stories near it, and applies it afterwards. Clustering is not
+finished while one is due, so `Index.refresh` returns only when the new stories have it, even after a crash.
+"""
+
+from collections.abc import Callable, Iterable, Sequence, Set
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import partial
+from statistics import mode
+from typing import Protocol
+
+from aggregator.clusters.dedupe.assignments import AssignmentStore
+from aggregator.clusters.dedupe.originals import read_in_chunks
+from aggregator.clusters.threads.records import current_thread_id
+from aggregator.model import Correction, Story, from_dict, to_dict
+from aggregator.people import Gazetteer
+from aggregator.people.printed_occupations import means_namesake
+from aggregator.revisions.corrections import has_correction, with_printed_name, without_corrections
+from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+
+KIND = "event_correction"  # of the entries in the key-value store; the key of each is the id of its correction
+DUE = ("due_corrections", "ids")  # the kind and key of the entry that lists the corrections which stories may lack
+MAX_DUE_STORIES = 1_000  # outside the corrected events and threads; an entry holds 64 KiB
+
+
+class CorrectableIndex(KeyValueStore, Protocol):
+    """The methods of `Index` that are needed to apply corrections."""
+
+    def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]: ...
+
+    def correct(self, ids: Sequence[str], edit: Callable[[Story], Sequence[Correction]]) -> int: ...
+
+
+@dataclass(frozen=True, slots=True)
+class EventCorrection:
+    """A correction of a whole event, and of the stories in its thread that were first seen from *since* on.
+
+    `anchors` has the ids of stories that were in the event when it was corrected, starting with the one that the
+    editor chose. Events and threads change their ids, so the corrected event is the one that has most of the anchors.
+
+    `person` is the current id of the removed person, which changes when two people are merged. `occupations` are that
+    person's own, which tell them from a namesake.
+    """
+
+    correction: Correction
+    anchors: tuple[str, ...]
+    event: str
+    thread: str | None
+    since: datetime
+    person: str = ""
+    occupations: tuple[str, ...] = ()
+
+    def with_person(self, gazetteer: Gazetteer, chosen: Story | None) -> "EventCorrection":
+        """Return the correction with the id and the occupations that the removed person has in the gazetteer.
+
+        chosen: the story that the editor chose. If even that one prints the person's own occupation beside the name,
+        the occupations can't tell the person from the namesake, and are left out.
+        """
+        person = gazetteer.merged.get(self.correction.value, self.correction.value)
+        entry = gazetteer.entries.get(person)
+        current = replace(self, person=person, occupations=entry.person.occupations if entry else ())
+        if chosen and current.means_namesake(chosen) is False:
+            return replace(current, occupations=())
+        return current
+
+    def means_namesake(self, story: Story) -> bool | None:
+        """Return whether the occupation beside the name shows that a story means the namesake, or None if in doubt."""
+        ids = self.correction.value, self.person
+        return means_namesake(without_corrections(story), ids, self.occupations, self.correction.occupation)
+
+    def covers(self, story: Story) -> bool:
+        """Return whether the correction applies to a story.
+
+        An occupation beside the name decides, whichever event the story is in. Otherwise its event and thread do.
+        """
+        is_namesake = self.means_namesake(story)
+        if is_namesake is not None:
+            return is_namesake
+        if story.event_id == self.event:
+            return True
+        is_in_thread = self.thread is not None and story.thread == self.thread
+        return is_in_thread and story.first_seen >= self.since
+
+    def involves(self, ids: Set[str | None]) -> bool:
+        """Return whether one of the ids is that of this correction, or of its anchors, its event or its thread."""
+        own_ids = (self.correction.id, *self.anchors, self.event, self.thread)
+        return any(id in ids for id in own_ids if id)
+
+
+def list_event_corrections(store: KeyValueStore) -> list[EventCorrection]:
+    """Return all stored corrections of events."""
+    return [from_dict(EventCorrection, entry.value) for entry in store.list_entries(KIND)]
+
+
+def add_event_correction(store: KeyValueStore, added: EventCorrection) -> None:
+    """Store a correction of an event. The next `Index.refresh` applies it."""
+    store.put_entry(KIND, added.correction.id, to_dict(added), None)
+    mark_due(store, [added])
+
+
+def delete_event_correction(store: KeyValueStore, correction_id: str) -> None:
+    """Stop giving a correction to further stories. Those that already have it keep it."""
+    while entry := store.get_entry(KIND, correction_id):
+        store.delete_entry(KIND, correction_id, entry.version)
+
+
+def follow_gazetteer(index: CorrectableIndex, gazetteer: Gazetteer) -> None:
+    """Bring the ids and occupations of the removed people up to date. The next `Index.refresh` applies them."""
+    for listed in index.list_entries(KIND):
+        # The write fails if another process has changed the entry, so it is read again until it is up to date.
+        while entry := index.get_entry(KIND, listed.key):
+            stored = from_dict(EventCorrection, entry.value)
+            (chosen,) = index.get(stored.anchors[:1])
+            current = stored.with_person(gazetteer, chosen)
+            if current == stored:
+                break
+            index.put_entry(KIND, entry.key, to_dict(current), entry.version)
+            mark_due(index, [current])
+
+
+def mark_namesakes(store: KeyValueStore, corrections: Iterable[EventCorrection], stories: Sequence[Story]) -> None:
+    """Mark the corrections as due whose namesake is in one of these new or changed stories."""
+    for event_correction in corrections:
+        if not event_correction.correction.occupation:
+            continue
+        story_ids = [story.id for story in stories if event_correction.means_namesake(story)]
+        if story_ids:
+            mark_due(store, [event_correction], story_ids)
+
+
+def mark_due(store: KeyValueStore, corrections: Iterable[EventCorrection], stories: Sequence[str] = ()) -> None:
+    """Add corrections to those that `apply_due` has to apply.
+
+    stories: the ids of stories that the corrections may cover outside their events and threads.
+    """
+    correction_ids = {event_correction.correction.id for event_correction in corrections}
+    if not correction_ids:
+        return
+
+    def add(entry: StoreEntry | None) -> dict[str, list[str]]:
+        due = entry.value if entry else {}
+        all_correction_ids = correction_ids.union(due.get("ids", ()))
+        all_story_ids = [*due.get("stories", ()), *stories]
+        return {"ids": sorted(all_correction_ids), "stories": all_story_ids[-MAX_DUE_STORIES:]}
+
+    update_entry(store, *DUE, add)
+
+
+def apply_due(index: CorrectableIndex, assignments: AssignmentStore) -> None:
+    """Give each due correction to the stories that it covers. The caller must hold the lease for clustering."""
+    while due := index.get_entry(*DUE):
+        for correction_id in due.value["ids"]:
+            entry = index.get_entry(KIND, correction_id)
+            if entry is None:  # it was deleted since
+                continue
+            stored = from_dict(EventCorrection, entry.value)
+            current = _follow_anchors(index, stored)
+            index.put_entry(KIND, entry.key, to_dict(current), entry.version)
+            _apply(index, assignments, current, due.value.get("stories", ()))
+        index.delete_entry(*DUE, due.version)  # fails if more became due meanwhile, and then the loop goes on
+
+
+def _follow_anchors(index: CorrectableIndex, stored: EventCorrection) -> EventCorrection:
+    """Return the correction with the event and the thread that most of its anchors are in now."""
+    places = [(story.event_id, story.thread) for story in index.get(stored.anchors) if story]
+    event, thread = mode(places) if places else (stored.event, stored.thread)
+    if thread:
+        thread = current_thread_id(index, thread)
+    return replace(stored, event=event, thread=thread)
+
+
+def _apply(
+    index: CorrectableIndex, assignments: AssignmentStore, current: EventCorrection, other_story_ids: Iterable[str]
+) -> None:
+    """Give a correction to the stories that it covers and that lack it, in its event, its thread and the others."""
+    ids = set(assignments.stories_in_event(current.event))
+    ids.update(other_story_ids)
+    if current.thread:
+        ids.update(assignments.stories_in_thread(current.thread))
+    stories = read_in_chunks(index.get, sorted(ids))
+    covered = filter(current.covers, stories)
+    missing_ids = [story.id for story in covered if not has_correction(story, current.correction.id)]
+    if missing_ids:
+        index.correct(missing_ids, partial(_add_correction, current))
+
+
+def _add_correction(current: EventCorrection, story: Story) -> list[Correction]:
+    """Return the corrections of a story with this one added.
+
+    They are sorted by id, which sorts them by time, so that an editor's later decision about the story wins.
+    """
+    correction = current.correction
+    # The story is tagged with the id that the editor removed or, after a merge of two people, with the current one.
+    with_current_id = replace(correction, value=current.person or correction.value)
+    name = with_printed_name(correction, story).name or with_printed_name(with_current_id, story).name
+    added = replace(correction, name=name)
+    by_id = {each.id: each for each in (added, *story.corrections)}
+    return [by_id[id] for id in sorted(by_id)]

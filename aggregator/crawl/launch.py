@@ -1,0 +1,221 @@
+"""Selects sites and crawls them in one process. Scrapy is imported only by the functions that need it."""
+
+import difflib
+import logging
+from asyncio import Task
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Final
+
+from aggregator.config import Config, project
+from aggregator.crawl.schedule.disabled_sites import load_disabled
+from aggregator.errors import BadSetting, UnknownSite
+from aggregator.pipeline.archive.runs import unfinished_files
+from aggregator.pipeline.run import Run
+from aggregator.pipeline.scrapy_settings import scrapy_settings
+from aggregator.pipeline.specs import Spec, describe_spiders, disabled_by_default, is_news_spider
+from aggregator.pipeline.spider_modules import scan_and_log_faults, scan_spiders
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.utils.counts import pluralize
+from aggregator.utils.store.entries import KeyValueStore
+
+if TYPE_CHECKING:
+    from scrapy.crawler import Crawler
+    from scrapy.settings import Settings
+
+    from aggregator.crawl.schedule.timing.plan import Plan
+
+log = logging.getLogger(__name__)
+MAX_PENDING_BYTES = 12 << 20  # of pages that are fetched but not yet indexed; above it, the crawl waits
+MAX_PENDING_BYTES_PER_SITE = 5_000_000
+FASTER_DEFAULTS = {"DOWNLOADER_STATS": False, "WARN_ON_GENERATOR_RETURN_VALUE": False}
+RUN_WIDE_SETTINGS: Final = frozenset(  # all sites of a run share these, so a spider cannot override them
+    {
+        "ARCHIVE_DIR",
+        "DUPLICATE_MIN_WORDS",
+        "INDEX",
+        "OBEY_NOINDEX",
+        "PEOPLE_FILE",
+        "READ_PROCESSES",
+        "READ_STAGES",
+        "READ_TIMEOUT_S",
+        "RECHECK_AGES_H",
+    }
+)
+
+
+def _crawl_settings(config: Config, site_count: int) -> "Settings":
+    """Return Scrapy's settings for one process that crawls this many sites, which share the memory for pages."""
+    settings = scrapy_settings(config, {"LOG_INSTALL_ROOT_HANDLER": False})
+    share_bytes = MAX_PENDING_BYTES // max(site_count, 1)
+    pending_bytes = min(share_bytes, MAX_PENDING_BYTES_PER_SITE)
+    settings.update({**FASTER_DEFAULTS, "RESPONSE_MAX_ACTIVE_SIZE": pending_bytes}, priority="default")
+    return settings
+
+
+def site_names(config: Config) -> tuple[str, ...]:
+    """Return the sorted names of all sites, including closed ones. A site whose file is broken is left out."""
+    return tuple(_project_specs(config))
+
+
+def find_broken_sites(config: Config) -> dict[str, str]:
+    """Return what is wrong with the file of each site that cannot be loaded, by site."""
+    project.activate()
+    return scan_spiders(config.spider_modules).faults
+
+
+def _project_specs(config: Config) -> dict[str, Spec]:
+    """Return the spec of each site whose file can be loaded, sorted by name."""
+    specs, _ = _scan_project(config)
+    return specs
+
+
+def _scan_project(config: Config) -> tuple[dict[str, Spec], dict[str, str]]:
+    """Return the sorted specs and the faults of the other sites, from one scan, as an idle scheduler repeats it."""
+    project.activate()
+    scan = scan_and_log_faults(config.spider_modules)
+    spiders = dict(sorted(scan.spiders.items()))
+    return describe_spiders(spiders, config.spider_modules), scan.faults
+
+
+def build_plan(config: Config) -> "Plan":
+    """Return the schedule of all crawls and other jobs. Raises BadSetting."""
+    check_job_names(config)
+    return build_crawl_plan(config)
+
+
+def check_job_names(config: Config) -> None:
+    """Raise BadSetting if JOBS has a job that doesn't exist."""
+    from aggregator.operations.jobs.maintenance import MAINTENANCE_JOBS  # imports much that a crawl doesn't need
+
+    for name in config.jobs:
+        if name not in MAINTENANCE_JOBS:
+            raise BadSetting(f"JOBS: unknown job {name!r}. Use one of: {', '.join(MAINTENANCE_JOBS)}")
+
+
+def check_fixed_schedules(config: Config) -> None:
+    """Raise BadSetting if EVERY has a site that doesn't exist. The plan ignores it, because it may just be removed."""
+    if not config.every:
+        return
+    project.activate()
+    scan = scan_spiders(config.spider_modules)
+    for name in config.every:
+        if name not in scan.spiders and name not in scan.faults:
+            raise BadSetting(f"EVERY: unknown site {name!r}. Run `aggregator sites list` to see all sites")
+
+
+def build_crawl_plan(config: Config) -> "Plan":
+    """Return the crawl schedule of all open sites, with the fixed intervals of their specs and of EVERY."""
+    from aggregator.crawl.schedule.timing.plan import Plan  # imports the metrics and the channels
+
+    specs, faults = _scan_project(config)
+    intervals = {name: config.every.get(name, spec.every) for name, spec in specs.items() if not spec.closed_since}
+    return Plan(config, intervals, disabled_by_default(specs), has_broken_sites=bool(faults))
+
+
+def select_sites(config: Config, sites: Sequence[str]) -> tuple[str, ...]:
+    """Return the given sites without repeats, or all open sites if none is given.
+
+    Raises UnknownSite, and BadSetting if the file of a given site is broken.
+    """
+    specs = _project_specs(config)
+    for site in sites:
+        if site in specs:
+            continue
+        if fault := find_broken_sites(config).get(site):
+            raise BadSetting(fault)
+        if similar := difflib.get_close_matches(site.lower(), specs, n=3):
+            raise UnknownSite(f"Unknown site {site!r}; did you mean {' or '.join(similar)}?")
+        raise UnknownSite(f"Unknown site {site!r}. Run `aggregator sites list` to see all sites")
+    if sites:
+        return tuple(dict.fromkeys(sites))
+    return tuple(name for name, spec in specs.items() if not spec.closed_since)
+
+
+def enabled_sites(config: Config, store: KeyValueStore) -> tuple[str, ...]:
+    """Return the sites that are neither closed nor disabled. Raises BadSetting, IndexUnavailable."""
+    specs = _project_specs(config)
+    sites = select_sites(config, ())
+    disabled = load_disabled(store, disabled_by_default(specs), among=sites)
+    return tuple(site for site in sites if site not in disabled)
+
+
+def crawl(
+    run: Run,
+    sites: Sequence[str],
+    arguments: Mapping[str, str] | None = None,
+    on_finished: Callable[[str], None] = lambda site: None,
+) -> None:
+    """Crawl the sites until all are done or the user interrupts. The statistics are in `run.site_counts`.
+
+    arguments: passed to every spider, like those of `scrapy crawl -a`.
+    on_finished: called with the name of each site when it is done.
+
+    This call blocks, and a process can make it only once.
+    Raises BadSetting if several sites would write to the same file in FEEDS.
+    """
+    from scrapy.crawler import AsyncCrawlerProcess
+
+    from aggregator.pipeline.plain_spiders import prepare_plain_spider
+
+    process = AsyncCrawlerProcess(_crawl_settings(run.config, len(sites)))
+    logging.getLogger("scrapy").setLevel(logging.INFO)
+    _check_feed_files(process.settings, len(sites))
+    run.remove_false_names(scan_spiders(run.config.spider_modules).spiders)
+    sites_by_task = {}  # each with its crawler
+    for site in sites:
+        run.counts_for(site)  # a site that finds nothing is listed in the summary, too
+        try:
+            crawler = process.create_crawler(site)
+            _check_custom_settings(site, crawler)
+            if not is_news_spider(crawler.spidercls) and not prepare_plain_spider(crawler, run):
+                on_finished(site)
+                continue
+            task = process.crawl(crawler, **(arguments or {}))
+            sites_by_task[task] = (site, crawler)
+        except Exception as error:  # noqa: BLE001 - a spider can run any code
+            run.fail_site(site, error)
+
+    def finish(task: Task[None]) -> None:
+        site, crawler = sites_by_task[task]
+        if not task.cancelled() and (error := task.exception()):
+            run.fail_site(site, error)
+        elif not task.cancelled():  # a crawler that is stopped before its first request has not joined the run
+            run.note_close_reason(crawler.stats.get_value("finish_reason"))
+        on_finished(site)
+
+    for task in sites_by_task:
+        task.add_done_callback(finish)
+    process.start()
+
+
+def _check_feed_files(settings: "Settings", site_count: int) -> None:
+    """Raise BadSetting if several sites would write to the same file in FEEDS."""
+    for file in settings.getdict("FEEDS"):
+        if site_count > 1 and "%(name)s" not in str(file):
+            raise BadSetting(
+                f"FEEDS: {site_count} sites would write to {str(file)!r} at once. Put %(name)s into the file name"
+            )
+
+
+def _check_custom_settings(site: str, crawler: "Crawler") -> None:
+    """Raise BadSetting if a news site's own settings are invalid, and warn of those that have no effect."""
+    custom_settings = crawler.spidercls.custom_settings or {}
+    if custom_settings and is_news_spider(crawler.spidercls):
+        Config.from_settings(crawler.settings)
+    for name in RUN_WIDE_SETTINGS & custom_settings.keys():
+        log.warning("%s of site %r has no effect, because all sites share it. Set it in settings/", name, site)
+
+
+def replay_unfinished(config: Config, report: Callable[[str], None]) -> Mapping[str, CrawlCounts]:
+    """Index the pages that interrupted runs archived but did not index. Returns the statistics by site.
+
+    Raises ArchiveFull or IndexUnavailable; the files then stay where they are.
+    """
+    paths = unfinished_files(config.archive_dir)
+    if not paths:
+        return {}
+    from aggregator.pipeline.reprocess.replay import replay  # few crawls have anything to replay
+
+    earlier_runs = pluralize(len(paths), "earlier run that was", "earlier runs that were")
+    report(f"finishing {earlier_runs} interrupted")
+    return replay(config, paths)

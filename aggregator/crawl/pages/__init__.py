@@ -1,0 +1,1 @@
+"""Chooses the pages that a spider requests, and turns their responses into items."""

@@ -1,0 +1,83 @@
+"""Chooses the pages that a crawl fetches, and their order. A backfill chooses its own."""
+
+import asyncio
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from datetime import datetime
+from functools import partial
+
+from aggregator.crawl.discovery.recorder import DiscoveredStory
+from aggregator.crawl.discovery.site import Site
+from aggregator.crawl.discovery.sources import Discovery
+from aggregator.crawl.pages.refetching import find_pages_to_refetch, find_recent_pages
+from aggregator.model import PageRecord
+from aggregator.pipeline import recheck
+from aggregator.pipeline.run import Run
+from aggregator.pipeline.stats.counts import CrawlCounts
+
+
+class DuePages:
+    """Serves one spider during one crawl. Call `discover` and then `choose`. Both raise IndexUnavailable."""
+
+    def __init__(self, spider: Site, run: Run) -> None:
+        self._spider = spider
+        self._run = run
+        self._due: dict[str, PageRecord] = {}
+        self._found: dict[str, DiscoveredStory] = {}
+
+    async def discover(self) -> dict[str, DiscoveredStory]:
+        """Read the page log and the site's sources. Return the stories that the sources list, by canonical URL."""
+        site = self._spider.name
+        backlog = await self._run.due(site, 5 * self._spider.config.max_stories_per_crawl)
+        is_taken_down = partial(self._run.takedown_gate.takedowns.has, site)
+        self._due = {record.url: record for record in backlog if not is_taken_down(record.url)}
+        needs_headlines = any(_may_need_entry(record) for record in self._due.values())
+        discovery = Discovery(self._spider, self._run, unconditional=needs_headlines or self._run.again)
+        await discovery.discover()
+        self._found = discovery.found
+        for url, story in self._found.items():
+            is_worth_retry = story.link.headline and recheck.should_retry_dead(story.record, discovery.now)
+            needs_fresh_download = is_worth_retry or story.had_wrong_clock(discovery.now)
+            if needs_fresh_download:
+                self._due[url] = replace(story.record, etag=None, last_modified=None)
+            elif recheck.is_due(story.record, discovery.now):
+                self._due[url] = story.record
+        return self._found
+
+    async def choose(self, refetch_days: float, counts: CrawlCounts) -> list[PageRecord]:
+        """Return the pages to fetch now, newest first, and add their numbers to *counts*.
+
+        The pages that only `crawl --again` asks for come last, so that the limit of a crawl delays no news.
+        """
+        if refetch_days:
+            self._due |= await asyncio.to_thread(find_pages_to_refetch, self._run, self._spider.name, refetch_days)
+        due_urls = set(self._due)
+        if self._run.again:
+            counts.is_again = True
+            listed = {url: story.record for url, story in self._found.items()}
+            self._due |= await asyncio.to_thread(find_recent_pages, self._run, self._spider.name, listed)
+        counts.discovered += len(self._due.keys() | self._found.keys())
+        counts.not_due += len(self._found.keys() - self._due.keys())
+        records = _sort_by_urgency(self._due.values(), self._found)
+        return sorted(records, key=lambda record: record.url not in due_urls)
+
+
+def _may_need_entry(record: PageRecord) -> bool:
+    """Whether a page has failed before, or is left over from a feed. Its entry may then become the story."""
+    return record.story is None and bool(record.failures or (record.listed and not record.checked))
+
+
+def _sort_by_urgency(records: Iterable[PageRecord], found: Mapping[str, DiscoveredStory]) -> list[PageRecord]:
+    """Bare URLs come last, because they may be a sitemap's whole archive. Its new posts are at one of its ends."""
+    from_middle = {url: abs(position - len(found) // 2) for position, url in enumerate(found)}
+
+    def urgency(record: PageRecord) -> tuple[bool, datetime, int]:
+        date = record.published or record.listed
+        story = found.get(record.url)
+        has_title = story is not None and bool(story.link.title or story.link.headline)
+        if date or record.checked or has_title:
+            return True, date or record.first_seen, 0
+        return False, record.first_seen, from_middle.get(record.url, 0)
+
+    newest_first = sorted(records, key=urgency, reverse=True)
+    return sorted(newest_first, key=lambda record: record.is_history)  # old posts must not keep news waiting

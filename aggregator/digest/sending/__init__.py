@@ -1,0 +1,1 @@
+"""Turns a digest into messages for its recipients."""

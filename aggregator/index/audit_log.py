@@ -1,0 +1,96 @@
+"""The log of who changed what and when: corrections, people, watches and digests."""
+
+import logging
+import secrets
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from itertools import count
+from typing import Any
+
+from aggregator.model import from_dict, to_dict
+from aggregator.utils.store.entries import KeyValueStore, is_valid_key, update_entry
+
+log = logging.getLogger(__name__)
+KIND = "change"  # of the entries in the key-value store
+LAST_CORRECTION = ("last_correction", "token")  # the kind and key of an entry that every correction changes
+MAX_TEXT_CHARS = 1000
+_SEQUENCE = count()  # orders the changes that one command makes at the same time
+
+
+@dataclass(frozen=True, slots=True)
+class LoggedChange:
+    """One change by one user.
+
+    id: sorts by time. by: the name of a key, or a user of the command line.
+    topic: what kind of thing was changed: "story", "event", "person", "watch" or "digest".
+    text: what was done, such as 'Paused the watch "Clients"'. It must not quote a story, which may be taken down.
+    owner: the name of the only key that may see the entry; empty if every editor may.
+    details: JSON values for the code that made the change, such as what is needed to undo it.
+    undone, undone_by: when it was undone, and by whom.
+    """
+
+    id: str
+    at: datetime
+    by: str
+    topic: str
+    text: str
+    owner: str = ""
+    details: Mapping[str, Any] = field(default_factory=dict)
+    undone: datetime | None = None
+    undone_by: str = ""
+
+
+def log_change(
+    store: KeyValueStore,
+    now: datetime,
+    by: str,
+    topic: str,
+    text: str,
+    *,
+    owner: str = "",
+    details: Mapping[str, Any] | None = None,
+) -> LoggedChange:
+    """Add an entry to the log. Raises IndexUnavailable."""
+    while True:
+        change_id = f"{id_prefix(now)}-{next(_SEQUENCE) % 0x10000:04x}{secrets.token_hex(1)}"
+        change = LoggedChange(change_id, now, by, topic, text[:MAX_TEXT_CHARS], owner, details or {})
+        if store.put_entry(KIND, change_id, to_dict(change), None):
+            log.info("changed a %s by=%s id=%s", topic, by, change_id)
+            return change
+
+
+def announce_correction(store: KeyValueStore) -> None:
+    """Have every web server drop its cache. Call it when a correction or a takedown has become searchable."""
+    value = {"token": secrets.token_hex(8), "at": datetime.now(UTC).isoformat()}
+    update_entry(store, *LAST_CORRECTION, lambda _: value)
+
+
+def last_correction_time(store: KeyValueStore) -> datetime | None:
+    """Return when `announce_correction` was last called, or None if that is not known."""
+    entry = store.get_entry(*LAST_CORRECTION)
+    if entry is None or "at" not in entry.value:
+        return None
+    return datetime.fromisoformat(entry.value["at"])
+
+
+def id_prefix(at: datetime) -> str:
+    """The ids of earlier changes sort before this."""
+    return f"{at.astimezone(UTC):%Y%m%d%H%M%S%f}"
+
+
+def save_change(store: KeyValueStore, change: LoggedChange) -> LoggedChange:
+    """Replace the entry that has the same id."""
+    update_entry(store, KIND, change.id, lambda _: to_dict(change))
+    return change
+
+
+def load_changes(store: KeyValueStore, viewer: str | None = None) -> list[LoggedChange]:
+    """The entries that the key named *viewer* may see, newest first. None, for the operator, sees all."""
+    changes = (from_dict(LoggedChange, entry.value) for entry in reversed(store.list_entries(KIND)))
+    return [change for change in changes if viewer is None or change.owner in ("", viewer)]
+
+
+def get_change(store: KeyValueStore, change_id: str) -> LoggedChange | None:
+    entry = store.get_entry(KIND, change_id) if is_valid_key(change_id) else None
+    return from_dict(LoggedChange, entry.value) if entry else None

@@ -1,0 +1,1 @@
+"""Imports stories from JSON files and tables."""

@@ -1,0 +1,302 @@
+"""Imports stories from JSON files and tables: our own exports, or the output of other programs.
+
+People, credits and labels are always computed again, so an import never brings in those of another version.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import closing
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+from aggregator.config import Config
+from aggregator.drops import Drop, TakedownRequested
+from aggregator.errors import BadInput
+from aggregator.index import Index
+from aggregator.index.query.keywords import PLAIN_FIELDS
+from aggregator.index.rejections import RejectedStory
+from aggregator.index.takedowns import TakedownCache, load_takedowns, normalise_url
+from aggregator.model import Story
+from aggregator.operations.importing.fields import map_fields
+from aggregator.operations.importing.reader import ImportReader
+from aggregator.operations.importing.records import (
+    GUESSED_DATE_CONFIDENCE,
+    ExportedState,
+    read_exported_state,
+    store_records,
+)
+from aggregator.operations.importing.suffixes import clean_body, cut_title, names_person, strip_outlet
+from aggregator.operations.importing.undated import UndatedStories
+from aggregator.operations.importing.values import (
+    parse_authors,
+    parse_language,
+    parse_title,
+    parse_url,
+)
+from aggregator.operations.importing.workers import ImportWorkers, ParsedRecord
+from aggregator.pipeline.export_changes import is_change_file
+from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.specs import load_spiders
+from aggregator.reading.dates.given import parse_published
+from aggregator.reading.language import choose_language
+from aggregator.search.common_words import update_common_words
+from aggregator.utils.files import readable_file
+from aggregator.utils.printable import sanitize
+from aggregator.utils.urls import BadUrl, canonical, site_of, story_id
+
+BATCH_SIZE = 200
+MAX_EXAMPLES = 3  # a note about repeated URLs shows this many of them
+
+_RECORD_ERRORS = (BadInput, BadUrl, Drop)  # these skip only their record
+_Report = Callable[[str], object]
+
+
+@dataclass(frozen=True, slots=True)
+class ImportProgress:
+    """One step of an import.
+
+    stories: how many stories were stored in this step.
+    error: why a record was skipped.
+    note: an assumption that was made about a file.
+    """
+
+    stories: int = 0
+    error: str = ""
+    note: str = ""
+
+
+class ImportGate:
+    """Keeps stories that were taken down out of an import. Raises IndexUnavailable."""
+
+    def __init__(self, index: Index, config: Config) -> None:
+        self._takedowns = TakedownCache(index)
+        # If a whole site was taken down, its stories are also found by URL, as a record may call its outlet anything.
+        self._finder = None
+        if any(takedown.is_site for takedown in load_takedowns(index)):
+            from aggregator.pipeline.foreign_pages import SiteFinder  # imports Scrapy
+
+            spiders = load_spiders(config.spider_modules)
+            self._finder = SiteFinder(spiders.values(), any_site=True)
+
+    def check(self, *stories: Story) -> None:
+        """Check that these stories may be imported. Raises TakedownRequested if one of them was taken down."""
+        if self._takedowns.is_stale:
+            self._takedowns.load()
+        for story in stories:
+            if self._was_taken_down(story):
+                raise TakedownRequested(f"{story.url} was taken down; `aggregator forget --list` shows the reason")
+
+    def _was_taken_down(self, story: Story) -> bool:
+        sites = (story.site, self._finder.find(story.url)) if self._finder else (story.site,)
+        urls = (story.canonical_url, normalise_url(story.url))
+        if self._takedowns.has_story(story) or self._takedowns.has_edition(story):
+            return True
+        return any(self._takedowns.has(site, *urls) for site in sites)
+
+
+class _StoryReader:
+    """Turns the records of files into analysed stories. Its arguments and errors are those of `import_files`."""
+
+    def __init__(self, index: Index, config: Config, site: str, *, use_workers: bool) -> None:
+        self._pipeline = ReadPipeline.of(config)
+        self._gate = ImportGate(index, config)
+        self._site = site
+        self._people_file = config.people_file
+        self._workers = ImportWorkers(config) if use_workers else None
+
+    def read(self, path: Path, report: _Report) -> Iterator[ParsedRecord | str]:
+        """Yield each record in a file with its story analysed, or a message that says why the record is skipped.
+
+        report: gets a note for each assumption that is made about the file.
+        """
+        records = self._parse(path, report)
+        if self._workers:
+            records = self._workers.analyse_ahead(records)
+        for record in records:
+            yield record if isinstance(record, str) else self._analyse(record)
+
+    def close(self) -> None:
+        """End the workers."""
+        if self._workers:
+            self._workers.close()
+
+    def _parse(self, path: Path, report: _Report) -> Iterator[ParsedRecord | str]:
+        now = datetime.now(UTC)
+        reader = ImportReader(path, now)
+        for place, fields in reader.read(report):
+            if isinstance(fields, str):
+                yield f"{place}: {fields}"
+                continue
+            try:
+                story = parse_story(
+                    fields, self._site, now, is_day_first=reader.is_day_first, people_file=self._people_file
+                )
+                if story.published and reader.is_date_guessed:
+                    story = replace(story, published_confidence=GUESSED_DATE_CONFIDENCE)
+                if story.published is None and not reader.is_news_without_date(fields):
+                    story = replace(story, is_history=True)  # if it is stored as news, it stays news
+                state = read_exported_state(fields)
+                self._check_takedowns(story, state)
+                yield ParsedRecord(place, story, state, raw_body=read_raw_body(fields))
+            except _RECORD_ERRORS as error:
+                yield f"{place}: {error}"
+
+    def _analyse(self, record: ParsedRecord) -> ParsedRecord | str:
+        try:
+            self._check_takedowns(record.story, record.state)  # again, because it may have waited for a worker
+            story = record.analysed or self._pipeline.analyse(record.for_analysis())
+        except _RECORD_ERRORS as error:
+            return f"{record.place}: {error}"
+        story = replace(story, fetches=())  # `store_records` adds the fetch, once its time is known
+        if story.published:  # a project's own stage may have dated it
+            story = replace(story, is_history=False)
+        return replace(record, story=story)
+
+    def _check_takedowns(self, story: Story, state: ExportedState | None) -> None:
+        # If a URL has had several stories, the time of the original fetch shows whether this one was taken down.
+        as_fetched = replace(story, fetched=state.fetched) if state and state.is_exact else story
+        self._gate.check(as_fetched)
+
+
+def import_files(
+    index: Index, config: Config, files: Iterable[Path], site: str = "", *, use_workers: bool = False
+) -> Iterator[ImportProgress]:
+    """Index the stories in the files, with their people, credits and events, and yield the progress.
+
+    site: the site for the records that name none.
+    use_workers: analyse a large import in READ_PROCESSES processes. A script then needs a `__main__` guard.
+
+    Raises BadInput if a file cannot be read. Also raises BadSetting and IndexUnavailable.
+    """
+    with closing(_StoryReader(index, config, site, use_workers=use_workers)) as reader:
+        for file in files:
+            yield from _import_file(index, file, reader)
+    index.refresh()
+    update_common_words(index, datetime.now(UTC))
+
+
+def _import_file(index: Index, file: Path, reader: _StoryReader) -> Iterator[ImportProgress]:
+    """Store the stories of one file in batches, and yield the notes, the count and the errors of each batch."""
+    notes: list[str] = []
+    created_ids: set[str] = set()
+    record_counts: Counter[tuple[str, str]] = Counter()  # by the id and the URL of the story that the records became
+    undated = UndatedStories()
+    with readable_file(file) as path:
+        if is_change_file(path):
+            raise BadInput(
+                f"{str(file)!r} is a file of `export --changes`, which has only a part of the stories and deletions "
+                "that an import cannot apply; import a full export instead"
+            )
+        results = reader.read(path, notes.append)
+        while batch := tuple(islice(results, BATCH_SIZE)):
+            for note in notes:
+                yield ImportProgress(note=note)
+            notes.clear()
+
+            parsed = [result for result in batch if not isinstance(result, str)]
+            records = [(record.story, record.state) for record in parsed]
+            raw_bodies = [record.raw_body for record in parsed]
+            errors = [result for result in batch if isinstance(result, str)]
+            stories_before = len(record_counts)
+            rejected: list[RejectedStory] = []
+            stories = store_records(index, records, created_ids, rejected, raw_bodies=raw_bodies)
+            record_counts.update((story.id, story.canonical_url) for story in stories)
+            undated.count(parsed, stories)
+            yield ImportProgress(stories=len(record_counts) - stories_before)
+            errors += [rejection.describe() for rejection in rejected]
+            for error in errors:
+                yield ImportProgress(error=f"{file}: {error}")
+    for note in notes:  # those that came after the last batch
+        yield ImportProgress(note=note)
+    for note in undated.describe():
+        yield ImportProgress(note=f"{file}: {note}")
+    if note := _describe_repeated_urls(record_counts):
+        yield ImportProgress(note=f"{file}: {note}")
+
+
+def _describe_repeated_urls(record_counts: Mapping[tuple[str, str], int]) -> str:
+    """Say which stories were made from more than one record, or return "" if none was."""
+    repeated = [(url, count) for (_, url), count in record_counts.items() if count > 1]
+    if not repeated:
+        return ""
+    total = sum(count for _, count in repeated)
+    examples = ", ".join(url[:200] for url, _ in repeated[:MAX_EXAMPLES])
+    return f"records with the same url are one story, so {total} records became {len(repeated)}: {examples}"
+
+
+def parse_story(
+    fields: Mapping[str, Any],
+    site: str,
+    now: datetime,
+    *,
+    is_day_first: bool | None = None,
+    people_file: Path | None = None,
+) -> Story:
+    """Build a story from one record. Raises BadInput or BadUrl if the record cannot be used.
+
+    site: the site of the story if the record names none.
+    is_day_first: whether a date such as 05/11/2026 begins with the day, or None if that is not known.
+    people_file: the project's own people. Like the shipped ones, they are not cut from the title as its outlet.
+    """
+    values = map_fields(fields)
+    if isinstance(values["url"], list):
+        raise BadInput(f"url: it is a list of {len(values['url'])} URLs; give each story a record with one URL")
+    title = parse_title(values["title"])
+    url_text = sanitize(str(values["url"] or "")).strip()
+    if not title or not url_text:
+        missing = "title" if url_text else "url"
+        raise BadInput(f"it has no {missing}; a story needs both a url and a title")
+    url = parse_url(url_text)
+    canonical_url = canonical(url)
+    site_name = str(values["site"] or site or site_of(canonical_url))
+    body = str(values["body"] or "")
+    values["language"] = parse_language(values["language"])
+    keywords: dict[str, Any] = {name: text for name in PLAIN_FIELDS if (text := _optional_text(values[name]))}
+    story = Story(
+        id=story_id(canonical_url),
+        url=url,
+        canonical_url=canonical_url,
+        site=site_name.strip().lower(),
+        fetched=now,
+        first_seen=now,
+        title=title,
+        authors=parse_authors(values["authors"]),
+        body=body.replace("\r\n", "\n").strip(),
+        extra_text=_optional_text(values["extra_text"]) or "",
+        image=_optional_text(values["image"]),
+        **keywords,
+    )
+    if read_exported_state(fields) is None:
+        title = strip_outlet(title, story, keep=lambda name: names_person(name, story, people_file))
+        story = replace(story, title=cut_title(title), body=clean_body(body, story))
+    story = replace(story, publisher=_choose_publisher(site_name, fields.get("publisher")))
+    if story.language is None:
+        story = replace(story, language=choose_language(None, f"{story.title}\n{story.body}"))
+    published = parse_published(str(values["published"] or ""), now, is_day_first)
+    if published is None:
+        return story
+    return replace(
+        story,
+        published=published.when,
+        published_source="record",
+        published_confidence=0.9,
+        published_precision="minute" if published.has_time else "day",
+    )
+
+
+def read_raw_body(fields: Mapping[str, Any]) -> str:
+    """Return the text of a record before it is cleaned."""
+    return str(map_fields(fields)["body"] or "")
+
+
+def _choose_publisher(*values: object) -> str | None:
+    """Return the first value that names an outlet, as "Page Six" does. A text in lower case is only a site's id."""
+    names = (" ".join(sanitize(value).split()) for value in values if isinstance(value, str))
+    return next((name for name in names if name != name.lower()), None)
+
+
+def _optional_text(value: object) -> str | None:
+    return str(value or "").strip() or None

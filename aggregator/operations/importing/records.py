@@ -1,0 +1,236 @@
+"""Stores imported stories.
+
+A record of another program updates the story at its URL. A record of our own export keeps its id. If it is an unedited
+copy of a stored story, or of an earlier version of one, it leaves that story alone.
+"""
+
+import json
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import datetime
+from operator import attrgetter
+from typing import Annotated, Any
+
+from pydantic import StringConstraints
+
+from aggregator.custom_fields import with_custom
+from aggregator.happenings.promotions import find_labelled_kind
+from aggregator.index import Index
+from aggregator.index.pagelog import story_at
+from aggregator.index.rejections import RejectedStory, write_accepted
+from aggregator.index.retag_queue import record_version_if_new
+from aggregator.model import FIRST_YEAR, LAST_YEAR, Absence, Fetch, Notice, Story, from_dict
+from aggregator.operations.importing.suffixes import clean_body, cut_title, strip_omitted_count, strip_outlet
+from aggregator.operations.importing.values import flatten_written_list, html_to_text, parse_title
+from aggregator.pipeline.exports import in_whole_seconds
+from aggregator.pipeline.posts.stored_posts import StoredPosts, possible_ids
+from aggregator.reading.extract import text_hash
+from aggregator.revisions.borrowed_sections import borrow_section
+from aggregator.revisions.merge import MAX_DATE_ERROR, all_revisions, with_date_of
+
+GUESSED_DATE_CONFIDENCE = 0.6  # of a date from a column that was recognised only by its content
+
+_get_imported_fields = attrgetter("text_hash", "site", "authors", "image", "section", "language", "kind")
+
+
+@dataclass(frozen=True, slots=True)
+class ExportedState:
+    """The fields of a story that only our own export has."""
+
+    id: Annotated[str, StringConstraints(pattern="^[0-9a-f]{32}$")]
+    fetched: datetime
+    removed: datetime | None = None
+    notices: tuple[Notice, ...] | str = ()  # a table has only the kinds of the notices, as text
+    promotion: str = ""
+    custom: Any = None  # a table has it as JSON
+    is_history: bool = False  # a table lacks it
+
+    @property
+    def is_exact(self) -> bool:
+        """Whether the times are as stored. A workbook rounds them, so it is matched with stories only by its URLs."""
+        return all(time.tzinfo for time in (self.fetched, self.removed) if time)
+
+
+ImportedRecord = tuple[Story, ExportedState | None]
+
+
+def read_exported_state(fields: Mapping[str, Any]) -> ExportedState | None:
+    """Return the fields that only our own export has, or None if the record comes from another program."""
+    if "fetched" not in fields:
+        return None
+    filled_fields = {name: value for name, value in fields.items() if value}
+    try:
+        state = from_dict(ExportedState, filled_fields)
+    except ValueError:
+        return None
+    for time in (state.fetched, state.removed):
+        if time and not FIRST_YEAR <= time.year <= LAST_YEAR:
+            return None
+    return state
+
+
+def mark_borrowed_section(story: Story, state: ExportedState | None) -> Story:
+    """Mark a section such as "Deals" as borrowed if it did not make the exported story a promotion.
+
+    The export doesn't say where a section came from, but only one that was borrowed from a feed has no such effect.
+    """
+    kind = find_labelled_kind([story.section or ""])
+    if state and kind and kind != state.promotion:
+        return borrow_section(story, story.section)
+    return story
+
+
+def _with_exported_custom(story: Story, state: ExportedState) -> Story:
+    """Return the story with the `custom` of our export. A field of that name from another program is not imported."""
+    custom = state.custom
+    if isinstance(custom, str):
+        with suppress(ValueError, RecursionError):  # `with_custom` reports it
+            custom = json.loads(custom)
+    return with_custom(story, custom, story.custom)
+
+
+def store_records(
+    index: Index,
+    records: Sequence[ImportedRecord],
+    created: set[str],
+    rejected: list[RejectedStory] | None = None,
+    *,
+    raw_bodies: Sequence[str] = (),
+) -> list[Story]:
+    """Store a batch of records, and return the story that each became, the unchanged stories first.
+
+    created: the exported ids that are new to the index. Pass the same set for all batches of a file, and this function
+        adds to it. Their stories stay separate, as they were in the exporting index, even if they look like one post.
+    rejected: collects the stories that the index refuses. Without it, such a story raises BadInput.
+    raw_bodies: the text of each record before it was cleaned, which shows what earlier releases stored for it.
+    """
+    record_version_if_new(index)
+    ids = [id for story, _ in records for id in possible_ids(story)]
+    posts = StoredPosts(index, ids)
+    unchanged = []
+    changed = []
+    for (story, state), raw_body in zip(records, raw_bodies or [""] * len(records), strict=True):
+        target = posts.find(story)  # the story that the record is stored as; None for a new one
+        if state:
+            story = _with_exported_custom(story, state)
+        if state is None or not state.is_exact:
+            target = _choose_foreign_target(story, target, posts, index)
+        else:
+            story_with_id = posts.get(state.id)
+            is_in_index = _was_stored_before(story_with_id, created) or _was_stored_before(target, created)
+            if not is_in_index and state.id not in created:
+                created.add(state.id)
+                story = _with_state(story, state)
+                target = replace(story, id=state.id)
+            elif story_with_id and _url_leads_to(story, story_with_id, posts):
+                target = story_with_id
+
+        if state and state.is_exact and target and target.fetches and _is_unedited(story, state, target):
+            unchanged.append(target)
+        else:
+            story = mark_borrowed_section(_with_import_fetch(story), state)
+            if target and state is None:
+                story = _keep_known_date(story, target)
+                story = _repair_old_release_suffixes(story, target, raw_body)
+            elif target:  # before version 0.13, what looked like a tag was removed from our own export too
+                story = _replace_texts(story, target, {text_hash(story.title, html_to_text(story.body))})
+            changed.append(posts.place(story, target))
+    stored = index.put(changed) if rejected is None else write_accepted(index.put, changed, rejected)
+    return [*unchanged, *stored]
+
+
+def _choose_foreign_target(story: Story, same_post: Story | None, posts: StoredPosts, index: Index) -> Story | None:
+    """Return the stored story that the record of another program updates, or None if it is a new story.
+
+    same_post: the stored story that a crawl would take for the same post. Unless it has the record's text, the latest
+        story at the record's URL comes first.
+    """
+    first_at_url = posts.get(story.id)
+    if first_at_url is None:
+        return same_post
+    if same_post and same_post.text_hash == story.text_hash:
+        return same_post
+    return story_at(story.canonical_url, index) or first_at_url
+
+
+def _was_stored_before(story: Story | None, created: set[str]) -> bool:
+    """Return whether there is such a story, and it is not one that this file has brought in under its exported id."""
+    return story is not None and story.id not in created
+
+
+def _url_leads_to(story: Story, stored: Story, posts: StoredPosts) -> bool:
+    """Return whether an imported story has the URL of a stored one, or a URL that leads to it."""
+    if story.canonical_url == stored.canonical_url:
+        return True
+    return any(posts.get(id) == stored for id in possible_ids(story))
+
+
+def _with_import_fetch(story: Story) -> Story:
+    """Return the story with this import as its fetch, unless it has fetches of its own."""
+    fetch = Fetch(story.fetched, story.text_hash, source="import")
+    return replace(story, fetches=story.fetches or (fetch,))
+
+
+def _with_state(story: Story, state: ExportedState) -> Story:
+    """Return the story with the time, the removal and the notices that our export has recorded for it."""
+    absences = (Absence(state.removed, "taken down"),) if state.removed else ()
+    notices = story.notices if isinstance(state.notices, str) else state.notices
+    fetched = min(state.fetched, story.fetched)
+    story = replace(story, is_history=story.is_history or state.is_history)
+    return replace(story, fetched=fetched, first_seen=fetched, absences=absences, notices=notices)
+
+
+def _is_unedited(story: Story, state: ExportedState, stored: Story) -> bool:
+    """Return whether an exported story is the stored one or an earlier version of it, and nobody has edited it."""
+    if stored.fetched > state.fetched:  # the page was fetched again after the export, and may have changed
+        bodies = (story.body, clean_body(story.body, story))
+        hashes = {story.text_hash, *(_hash_without_suffixes(story.title, body, story) for body in bodies)}
+        return any(revision.text_hash in hashes for revision in all_revisions(stored))
+    has_same_custom = not state.custom or story.custom.items() <= stored.custom.items()
+    has_same_date = in_whole_seconds(story.published) == in_whole_seconds(stored.published)
+    return has_same_custom and has_same_date and _get_imported_fields(stored) == _get_imported_fields(story)
+
+
+def _keep_known_date(story: Story, stored: Story) -> Story:
+    """Return a record with the date and the state of the stored story, if its own is only a guess.
+
+    A guess may date an undated story, unless that was stored before the guessed day.
+    """
+    is_guess = story.published_source == "record" and story.published_confidence == GUESSED_DATE_CONFIDENCE
+    fills_gap = stored.published is None and story.time - stored.first_seen < MAX_DATE_ERROR
+    if not is_guess or fills_gap:
+        return story
+    return replace(with_date_of(story, stored), is_history=stored.is_history)
+
+
+def _repair_old_release_suffixes(story: Story, stored: Story, raw_body: str) -> Story:
+    """Let a record replace the stored texts that differ from it only by suffixes, so that this counts as no edit.
+
+    Before version 0.11, an import kept the outlet after a headline, and the count after a shortened text.
+    Version 0.11 also cut an outlet's name that is a person's. Before version 0.13, entities and a feed's footer stayed.
+    Before version 0.14, a list was stored with its brackets. Before version 0.20, a title could have any length,
+    kept tags such as <o:p>, and lost words such as <A Quiet Ferry>.
+    """
+    bodies = {story.body, html_to_text(raw_body) or story.body}
+    titles = {story.title, " ".join(html_to_text(story.title).split())}
+    bare_hashes = {_hash_without_suffixes(title, body, story) for title in titles for body in bodies}
+    old_hashes = set()
+    for text in all_revisions(stored):
+        title = " ".join(flatten_written_list("title", text.title).split())
+        body = flatten_written_list("body", text.body)
+        hashes = {_hash_without_suffixes(form, body, story) for form in (title, parse_title(title))}
+        if not hashes.isdisjoint(bare_hashes):
+            old_hashes.add(text.text_hash)
+    return _replace_texts(story, stored, old_hashes)
+
+
+def _replace_texts(story: Story, stored: Story, old_hashes: set[str]) -> Story:
+    """Return a record whose text replaces the stored ones with these hashes, without an edit."""
+    old_fetches = [fetch for fetch in stored.fetches if fetch.text_hash in old_hashes - {story.text_hash}]
+    corrected = [replace(fetch, text_hash=story.text_hash) for fetch in old_fetches]
+    return replace(story, fetches=(*corrected, *story.fetches))
+
+
+def _hash_without_suffixes(title: str, body: str, story: Story) -> str:
+    return text_hash(cut_title(strip_outlet(title, story)), strip_omitted_count(body))

@@ -1,0 +1,126 @@
+"""Reads feed URLs from OPML, a table, a bookmarks file, or a text file with one URL per line."""
+
+import re
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+from aggregator.crawl.discovery.credentials import strip_credentials
+from aggregator.errors import BadInput
+from aggregator.operations.sites.opml import (
+    MAX_TITLE_CHARS,
+    Subscription,
+    check_list_size,
+    feed_key,
+    is_opml,
+    limit_feeds,
+    read_opml,
+)
+from aggregator.operations.sites.url_input import NamedUrl, find_urls
+from aggregator.utils import tables, workbook
+from aggregator.utils.encodings import detect_encoding
+from aggregator.utils.sheets import describe_unread_sheets, has_text
+
+FEED_HEADERS = ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom")  # these say that a URL is a feed
+COLUMNS = {  # the accepted headers of each column
+    "feed": (*FEED_HEADERS, "url", "address", "link", "web"),
+    "name": ("name", "site", "site name", "outlet", "publication", "source", "paper", "magazine"),
+    "title": ("title",),
+}
+FEED_URL = re.compile(r"feed|rss|atom|\.xml\b|\brdf\b", re.I)  # distinguishes a feed's URL from a home page's
+
+
+class _Entry(NamedTuple):
+    """A line of a list. link: a URL in its text, if there is one. is_feed_title: see `Subscription`.
+
+    is_declared_feed: the header of its column says that the URL is a feed, whatever it looks like.
+    """
+
+    line_number: int
+    text: str
+    link: NamedUrl | None
+    is_feed_title: bool = False
+    is_declared_feed: bool = False
+
+
+def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscription, ...]:
+    """The feeds in the file, without duplicates. *warn* is called with a message for each line that has no feed.
+
+    Raises BadInput if the file is too large or has no feed at all.
+    """
+    check_list_size(path.stat().st_size)
+    if is_opml(content := path.read_bytes()):
+        return read_opml(content, warn)
+    feeds: dict[str, Subscription] = {}
+    for line_number, text, link, is_feed_title, is_declared_feed in _read_entries(path, warn):
+        if link is None:
+            warn(
+                f"line {line_number}: {strip_credentials(text)[:80]!r} is not a URL; use the form https://news.example/feed"
+            )
+        elif not is_declared_feed and not FEED_URL.search(link.url):
+            url = strip_credentials(link.url)
+            warn(f"line {line_number}: {url} is a page, not a feed; `aggregator sites add {url}` finds its feeds")
+        elif key := feed_key(link.url):
+            feeds.setdefault(key, Subscription(link.name[:MAX_TITLE_CHARS], link.url, is_feed_title=is_feed_title))
+    if not feeds:
+        raise BadInput(f"no feeds found in {str(path)!r}; use an OPML file, or a table with the columns title and feed")
+    return limit_feeds(tuple(feeds.values()), warn)
+
+
+def _read_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]:
+    """Read the file as a table with a header or, failing that, as free text."""
+    try:
+        yield from _table_entries(path, warn)
+    except BadInput:
+        lines = _read_lines(path, warn)
+        has_urls = any(next(find_urls(line), None) for _, line in lines)
+        if not has_urls:
+            raise
+        yield from _text_entries(lines)
+
+
+def _table_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]:
+    for row in tables.read_table(path, COLUMNS, ("feed",), warn):
+        text = row.text("feed")
+        title = " ".join((row.text("name") or row.text("title")).split())
+        link = next(find_urls(text), None)
+        if link and title:
+            link = NamedUrl(link.url, title)
+        is_declared_feed = bool(tables.map_fields(row.cells, {"feed": FEED_HEADERS}))
+        yield _Entry(row.line, text, link, is_feed_title=not row.text("name"), is_declared_feed=is_declared_feed)
+
+
+def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:
+    is_markup = lines[0][1].startswith("<")
+    for line_number, line in lines:
+        links = list(find_urls(line))
+        feed_links = [link for link in links if FEED_URL.search(link.url)]
+        if is_markup and not feed_links:  # HTML links to many ordinary pages, which deserve no warning
+            continue
+        if not links:
+            yield _Entry(line_number, line, None)
+        for link in feed_links or links:
+            yield _Entry(line_number, line, link, is_feed_title=is_markup)
+
+
+def _read_lines(path: Path, warn: Callable[[str], object]) -> list[tuple[int, str]]:
+    """The numbered lines, without blank lines and comments. A spreadsheet row counts as one line."""
+    with path.open("rb") as file:
+        is_workbook = file.read(4) == tables.ZIP_MAGIC
+    if is_workbook:
+        lines = list(_read_workbook_lines(path, warn))
+    else:
+        encoding = detect_encoding(path)
+        lines = list(enumerate(path.read_text(encoding.charset, encoding.errors).splitlines(), 1))
+    stripped_lines = ((number, line.strip()) for number, line in lines)
+    return [(number, line) for number, line in stripped_lines if line and not line.startswith("#")]
+
+
+def _read_workbook_lines(path: Path, warn: Callable[[str], object]) -> Iterator[tuple[int, str]]:
+    """Yield the number and the text of each row that has any, from all visible sheets."""
+    with workbook.open_sheets(path) as sheets:
+        if hidden := [sheet for sheet in sheets if sheet.is_hidden and any(map(has_text, sheet))]:
+            warn(describe_unread_sheets(hidden))
+        for sheet in sheets:
+            if not sheet.is_hidden:
+                yield from ((number, " | ".join(filter(None, row))) for number, row in enumerate(sheet, 1) if any(row))

@@ -1,0 +1,1 @@
+"""Finds what a takedown covers, and keeps it out of crawls."""

@@ -1,0 +1,54 @@
+"""Finds the stored stories that are the same post as one that is taken down, as in another edition of its site."""
+
+from collections.abc import Iterable
+from datetime import timedelta
+
+from aggregator.index.base import Index
+from aggregator.index.post_checksums import edition_checksums, publication_minute
+from aggregator.index.query.nodes import Between, Exact, all_of
+from aggregator.index.query.visibility import including_hidden
+from aggregator.index.takedowns import Takedown
+from aggregator.model import Story
+
+MINUTE = timedelta(minutes=1)
+OVERLAP = timedelta(hours=1)  # a crawl that has not heard of a takedown fetches its pages within this time of it
+
+
+def find_editions(index: Index, stories: Iterable[Story]) -> list[Story]:
+    """Return the other stories that are the same post as one of these, or as one that is found in this way."""
+    unchecked = list(stories)
+    known_ids = {story.id for story in unchecked}
+    editions = []
+    while unchecked:
+        story = unchecked.pop()
+        for other in _find_same_minute(index, story):
+            if other.id not in known_ids and _is_same_post(story, other):
+                known_ids.add(other.id)
+                editions.append(other)
+                unchecked.append(other)
+    return editions
+
+
+def find_overlapping_editions(index: Index, takedown: Takedown) -> list[Story]:
+    """Return the editions that a crawl has stored while a recorded takedown was running."""
+    if not takedown.checksums:
+        return []
+    checksums = set(takedown.checksums)
+    period = Between(takedown.at - OVERLAP, takedown.at + OVERLAP, "fetched")
+    return [story for story in index.scan(including_hidden(period)) if checksums.intersection(edition_checksums(story))]
+
+
+def _find_same_minute(index: Index, story: Story) -> Iterable[Story]:
+    """Return the stories that the story's site has published in the same minute."""
+    minute = publication_minute(story)
+    if minute is None:
+        return ()
+    stories = index.scan(including_hidden(all_of(Exact("site", story.site), Between(minute, minute + MINUTE))))
+    return (other for other in stories if publication_minute(other) == minute)
+
+
+def _is_same_post(story: Story, other: Story) -> bool:
+    """Decide for two stories of one site and minute. The first test is that of `post_checksums` with the time."""
+    if story.body and (story.text_hash, story.published) == (other.text_hash, other.published):
+        return True
+    return not set(edition_checksums(story)).isdisjoint(edition_checksums(other))

@@ -1,0 +1,193 @@
+"""Finds the stories that a URL has had or that a spider has stored, and tells their pages apart."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Self
+
+from aggregator.index.base import Index
+from aggregator.index.forwarding import ids_for_reused_url
+from aggregator.index.query.nodes import Exact, Not
+from aggregator.index.query.visibility import ALL_STORED, including_hidden
+from aggregator.index.takedowns import TakedownCache, normalise_url, url_spellings
+from aggregator.model import Fetch, Page, PageRecord, Story, from_stored
+from aggregator.revisions.merge import all_revisions
+from aggregator.utils.page_numbers import is_in_slug
+from aggregator.utils.urls import find_domain, story_id
+
+STORIES_PER_READ = 100
+
+_Rows = Iterable[Mapping[str, Any]]
+ScanTracker = Callable[[_Rows], _Rows]  # passes on the rows of a scan of all stories, and may show its progress
+
+
+@dataclass(frozen=True, slots=True)
+class PageClues:
+    """What the pages of some stories are recognised by. titles: of all their revisions, in lower case."""
+
+    times: frozenset[datetime] = frozenset()
+    titles: frozenset[str] = frozenset()
+
+    @classmethod
+    def from_stories(cls, stories: Iterable[Story]) -> Self:
+        times, titles = set[datetime](), set[str]()
+        for story in stories:
+            times.update((story.first_seen, story.fetched))
+            times.update(fetch.at for fetch in story.fetches)
+            times.update(absence.at for absence in story.absences)
+            titles.update(text.title.casefold() for text in all_revisions(story) if text.title)
+        return cls(frozenset(times), frozenset(titles))
+
+    def has_title_of(self, page: Page) -> bool:
+        page_title = _read_title(page).casefold()
+        return any(title in page_title for title in self.titles)
+
+
+def find_stories(index: Index, urls: Collection[str]) -> list[Story]:
+    """Return the stories that are at these canonical URLs, or have been there, whatever the scheme and "www."."""
+    if not urls:
+        return []
+    spellings = {spelling for url in urls for spelling in url_spellings(url)}
+    records = [record for record in index.get_pages([*spellings]) if record]
+    ids = {*map(story_id, spellings), *index.ids_at(spellings, ALL_STORED)}
+    ids.update(record.story for record in records if record.story)
+    stories = {story.id: story for story in index.get([*ids]) if story}
+    for site in {record.site for record in records} | {story.site for story in stories.values()}:
+        for story in _moved_stories(index, site):
+            if any(has_been_at(story, spelling) for spelling in spellings):
+                stories[story.id] = story
+    return list(stories.values())
+
+
+def find_shown_stories(index: Index, urls: Collection[str], track: ScanTracker = iter) -> list[Story]:
+    """Return the stories that show one of these canonical URLs, or another in its place, or have merged its page.
+
+    This scans all stories.
+    """
+    if not urls:
+        return []
+    spellings = {spelling for url in urls for spelling in url_spellings(url)}
+    ids = []
+    for row in track(index.scan_fields(ALL_STORED, ("id", "url", "canonical_url", "fetches"))):
+        page_urls = {fetch["page_url"] for fetch in row.get("fetches") or () if fetch.get("page_url")}
+        story_urls = {row["canonical_url"], *map(normalise_url, (row["url"], *page_urls))}
+        for fetch in row.get("fetches") or ():
+            story_urls |= _part_urls(from_stored(Fetch, fetch), row["url"])
+        if story_urls & spellings:
+            ids.append(row["id"])
+    return list(_load_stories(index, ids))
+
+
+def find_spider_stories(
+    index: Index, site: str, records: Collection[PageRecord], track: ScanTracker = iter
+) -> Iterator[Story]:
+    """Yield the stories that the spider of a site has stored under another name. records: its page log.
+
+    A story that was stored before version 0.12 doesn't name its spider. The page log leads to the latest story of each
+    URL, and the earlier ones have the same canonical URL.
+    """
+    logged_ids = {record.story for record in records}
+    logged_urls = {record.url for record in records if record.story}
+    ids_by_url = defaultdict(list)
+    ids = set()
+    fields = ("id", "other_ids", "canonical_url", "fetches")
+    for row in track(index.scan_fields(including_hidden(Not(Exact("site", site))), fields)):
+        ids_by_url[row["canonical_url"]].append(row["id"])
+        if row["id"] in logged_ids or logged_ids.intersection(row.get("other_ids") or ()):
+            logged_urls.add(row["canonical_url"])
+        if any(fetch.get("page_site") == site for fetch in row.get("fetches") or ()):
+            ids.add(row["id"])
+    ids.update(id for url in logged_urls for id in ids_by_url[url])
+    return _load_stories(index, sorted(ids))
+
+
+def find_other_domains(index: Index, site: str, project_sites: Collection[str]) -> set[str]:
+    """Return the domains that belong to other sites of the project, unless those were taken down. See `find_target`.
+
+    A site that declares none, as when its file is broken, has those in its page log.
+    """
+    declared = project_sites if isinstance(project_sites, Mapping) else {}
+    takedowns = TakedownCache(index)
+    domains: set[str] = set()
+    for name in project_sites:
+        if name != site and not takedowns.has(name):
+            domains.update(declared.get(name) or (find_domain(record.url) for record in index.scan_pages(name)))
+    return domains - {"", *declared.get(site, ())}
+
+
+def is_on_domains(story: Story, domains: set[str]) -> bool:
+    """Return whether a story is on one of these domains, or is credited to one, as the link of a news search is."""
+    domain = find_domain(story.canonical_url)
+    without_port, _, _ = domain.rpartition(":")
+    return not domains.isdisjoint((domain, without_port, story.site))
+
+
+def _moved_stories(index: Index, site: str) -> Iterator[Story]:
+    """Yield the stories of a site whose id is not that of their URL, because they have moved or the URL was reused."""
+    rows = index.scan_fields(including_hidden(Exact("site", site)), ("id", "canonical_url"))
+    ids = [row["id"] for row in rows if row["id"] != story_id(row["canonical_url"])]
+    return _load_stories(index, ids)
+
+
+def _load_stories(index: Index, ids: list[str]) -> Iterator[Story]:
+    for start in range(0, len(ids), STORIES_PER_READ):
+        yield from filter(None, index.get(ids[start : start + STORIES_PER_READ]))
+
+
+def has_been_at(story: Story, url: str) -> bool:
+    """Return whether a story is at a canonical URL, was fetched there, or has an id that it was given there."""
+    if story.canonical_url == url or url in replaced_urls(story) or url in merged_urls(story):
+        return True
+    ids_at_url = {story_id(url)}
+    for text_hash in {story.text_hash, *(text.text_hash for text in story.revisions)}:
+        ids_at_url.update(ids_for_reused_url(url, story.published, text_hash))
+    return not ids_at_url.isdisjoint((story.id, *story.other_ids))
+
+
+def replaced_urls(story: Story) -> set[str]:
+    """Return the canonical URLs of the story's pages for which a spider or a pipeline has set another `url`."""
+    return {normalise_url(fetch.page_url) for fetch in story.fetches if fetch.page_url}
+
+
+def merged_urls(story: Story) -> set[str]:
+    """Return the canonical URLs of the further pages that were ever merged into a story."""
+    urls: set[str] = set()
+    for fetch in story.fetches:
+        urls |= _part_urls(fetch, story.url)
+    return urls
+
+
+def find_part_stories(index: Index, story: Story) -> Iterator[Story]:
+    """Yield the merged pages of a story that are also stored on their own. One at "slug-2" may be another post."""
+    urls = {url for url in merged_urls(story) if not is_in_slug(url)}
+    for part in find_stories(index, urls):
+        first_paragraph, _, _ = part.body.partition("\n\n")
+        if part.canonical_url in urls and first_paragraph in story.body:
+            yield part
+
+
+def _part_urls(fetch: Fetch, story_url: str) -> set[str]:
+    """Return the canonical URLs of the further pages that one fetch of a story has merged."""
+    return set(fetch.part_urls) or _wordpress_urls(fetch.page_url or story_url, fetch.parts)
+
+
+def _wordpress_urls(first_url: str, parts: int) -> set[str]:
+    """Return the URLs that merged pages may have had before version 0.12, which followed only WordPress's forms."""
+    if parts == 1:
+        return set()
+    path, _, query = normalise_url(first_url).partition("?")
+    prefixes = [f"{path}?{query}&page="] if query.startswith("p=") else [f"{path}/", f"{path}/page/"]
+    return {normalise_url(f"{prefix}{number}") for prefix in prefixes for number in range(2, parts + 1)}
+
+
+def _read_title(page: Page) -> str:
+    """Return the headline under which a page was listed, or else its <title>."""
+    if page.headline:
+        return page.headline.title
+    from aggregator.reading import Reading  # imports trafilatura and dateparser
+
+    with suppress(Exception):  # an unreadable page has no title
+        return str(Reading.open(page).tree.findtext(".//title") or "")
+    return ""

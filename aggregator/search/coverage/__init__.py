@@ -1,0 +1,6 @@
+"""Analyses how outlets covered an event: who credits whom, who adds something, and who only repeats."""
+
+from aggregator.search.coverage.cover import analyse_coverage
+from aggregator.search.coverage.results import Coverage, GraphEdge, GraphNode, Origin, Role, TimelineEntry
+
+__all__ = ["Coverage", "GraphEdge", "GraphNode", "Origin", "Role", "TimelineEntry", "analyse_coverage"]

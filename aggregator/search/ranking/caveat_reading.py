@@ -1,0 +1,174 @@
+"""Reads the stories that `find_caveats` needs and that a view doesn't have."""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from math import inf
+
+from aggregator.attribution.outlet_names import with_site_name
+from aggregator.happenings.detect import has_english_headline
+from aggregator.index.base import Index, Search
+from aggregator.index.prefetch import prefetching
+from aggregator.index.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of, match_ids
+from aggregator.model import Story
+from aggregator.search.ranking.caveats import NO_CAVEATS, Caveats, find_caveats
+from aggregator.search.ranking.death_turns import read_death_turns
+from aggregator.search.ranking.events import NOT_WITHDRAWN, group_by_event
+from aggregator.search.ranking.grave_reversals import find_survivors
+from aggregator.search.ranking.past.aftermaths import AftermathReader, match_outcome_words
+from aggregator.search.ranking.past.reading import in_order, run_searches
+
+MAX_DENIALS = 100  # the newest that are read for one page of events
+MAX_LATER_STORIES = 60  # the same for later stories, and for those that have the words of an outcome
+MIN_EVENT_STORIES = 6  # of each kind, for an event that others have crowded out
+MAX_SMALL_EVENT = 6  # stories; reading so few costs less than searching among them
+MAX_EVENTS = 50  # in one search, because a server limits the clauses of a query
+
+
+def read_caveats(
+    index: Index, shown: Sequence[Story], hidden: Collection[str] = (), *, is_past: bool = False
+) -> dict[str, Caveats]:
+    """Return the caveats of these headlines by story id. The arguments are those of `find_caveats`."""
+    if is_past:
+        return read_past_caveats(AftermathReader(index, hidden), shown)
+    read_events = partial(read_follow_ups, index, shown)
+    read_turns = partial(read_death_turns, index, shown)
+    with prefetching(index, read_events, read_turns):
+        events, turns = read_events(), read_turns()
+    return {
+        story.id: find_caveats(story, [*events.get(story.event_id, ()), *turns.get(story.id, ())], hidden)
+        for story in shown
+    }
+
+
+def read_caveats_by_id(
+    index: Index, ids: Iterable[str], hidden: Collection[str] = (), *, is_past: bool = False
+) -> dict[str, Caveats]:
+    """Like `read_caveats`, for the stories with these ids. One that is no longer stored has no caveats."""
+    ids = list(dict.fromkeys(ids))
+    if not ids:
+        return {}
+    stories = index.get(ids)
+    caveats = read_caveats(index, list(filter(None, stories)), hidden, is_past=is_past)
+    return {id: caveats[story.id] if story else NO_CAVEATS for id, story in zip(ids, stories, strict=True)}
+
+
+def read_headline_caveats(
+    index: Index,
+    shown: Story,
+    stories: Iterable[Story],
+    hidden: Collection[str] = (),
+    *,
+    main_id: str | None = None,
+    site_names: Mapping[str, str] | None = None,
+) -> Caveats:
+    """Return the caveats of one headline, given the stories of its event. A death may have turned in another event.
+
+    site_names: by site, the outlets' names for the stories that this reads. The rest is as in `find_caveats`.
+    """
+    turns = read_death_turns(index, [shown]).get(shown.id, [])
+    if site_names:
+        turns = [with_site_name(story, site_names.get(story.site)) for story in turns]
+    return find_caveats(shown, [*stories, *turns], hidden, main_id=main_id)
+
+
+def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[str, Caveats]:
+    """Like `read_caveats` for a long period, in which outcomes and their denials may be in other events."""
+    outcomes = {id: aftermath.overtaking for id, aftermath in reader.judge(shown).items() if aftermath.overtaking}
+    headlines = [*shown, *outcomes.values()]
+    candidates = reader.read(headlines)
+    denials = _search_events(reader.index, headlines, only_denials=True)
+    turns = read_death_turns(reader.index, [story for story in headlines if find_survivors(story)])
+    caveats = {}
+    for story in shown:
+        stories: list[Story] = []
+        for headline in filter(None, (story, outcomes.get(story.id))):
+            stories += candidates[headline.id]
+            stories += denials.get(headline.event_id, ())
+            stories += turns.get(headline.id, ())
+        caveats[story.id] = find_caveats(story, stories, reader.hidden, is_past=True)
+    return caveats
+
+
+def read_follow_ups(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
+    """Return the denials, the possible outcomes and the latest stories of these stories' events, by event id.
+
+    They are in order of publication. This takes one request, and a second if busy events crowd out the others.
+    """
+    return _search_events(index, shown, only_denials=False)
+
+
+def read_later_stories(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
+    """Like `read_follow_ups`, with only the latest stories. These don't suffice for caveats."""
+    hits = index.search(_search_later(shown)).hits if shown else ()
+    return group_by_event(in_order([hit.story for hit in hits]))
+
+
+def read_counted_events(index: Index, shown: Sequence[Story], sizes: Mapping[str, float]) -> dict[str, list[Story]]:
+    """Like `read_follow_ups`, but small events are read whole. sizes: the number of stories by event id, if known."""
+    small = [story for story in shown if sizes.get(story.event_id, inf) <= MAX_SMALL_EVENT]
+    large = [story for story in shown if sizes.get(story.event_id, inf) > MAX_SMALL_EVENT]
+    read_small = partial(_read_whole_events, index, small)
+    read_large = partial(read_follow_ups, index, large)
+    with prefetching(index, read_small, read_large):
+        return read_small() | read_large()
+
+
+def _read_whole_events(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
+    if not shown:
+        return {}
+    others = all_of(_match_events(shown), Not(match_ids(story.id for story in shown)))
+    hits = index.search(Search(others, "newest", MAX_SMALL_EVENT * len(shown), deduplicated=False)).hits
+    return group_by_event(in_order([*shown, *(hit.story for hit in hits)]))
+
+
+def _search_events(index: Index, shown: Sequence[Story], *, only_denials: bool) -> dict[str, list[Story]]:
+    firsts = {story.event_id: story for story in sorted(shown, key=lambda story: story.time, reverse=True)}
+    if not firsts:
+        return {}
+    searches = [_search_denials] if only_denials else [_search_denials, _search_outcomes, _search_later]
+    leads = list(firsts.values())
+    batches = [leads[start : start + MAX_EVENTS] for start in range(0, len(leads), MAX_EVENTS)]
+    plans = [(build, batch) for batch in batches for build in searches]
+    shared = [build(batch) for build, batch in plans]
+
+    stories: list[Story] = []
+    repeats: list[Search] = []
+    for (build, batch), search, results in zip(plans, shared, run_searches(index, shared), strict=True):
+        stories += results
+        if len(results) == search.limit:
+            repeats += [replace(build([lead]), limit=MIN_EVENT_STORIES) for lead in _find_crowded_out(batch, results)]
+    for results in run_searches(index, repeats):
+        stories += results
+    return group_by_event(in_order(stories))
+
+
+def _find_crowded_out(leads: Sequence[Story], results: Sequence[Story]) -> list[Story]:
+    counts = Counter(story.event_id for story in results)
+    return [lead for lead in leads if counts[lead.event_id] < MIN_EVENT_STORIES]
+
+
+def _search_denials(leads: Sequence[Story]) -> Search:
+    query = all_of(_match_events(leads), Exact("is", "denied"))
+    return Search(query, "newest", MAX_DENIALS, deduplicated=False)
+
+
+def _search_outcomes(leads: Sequence[Story]) -> Search:
+    """Later tributes may outnumber an outcome, and one from before the lead shows that a later one is not new."""
+    return Search(all_of(_match_events(leads), match_outcome_words()), "newest", MAX_LATER_STORIES, deduplicated=False)
+
+
+def _search_later(leads: Sequence[Story]) -> Search:
+    later = any_of(all_of(Exact("cluster", lead.event_id), _match_period(lead)) for lead in leads)
+    return Search(all_of(later, Not(match_ids(lead.id for lead in leads))), "newest", MAX_LATER_STORIES)
+
+
+def _match_period(lead: Story) -> Node:
+    """No search for words finds what takes back a death in another language, and the lead may be a late repeat."""
+    is_foreign_death = "death" in lead.happenings and not has_english_headline(lead)
+    return Everything() if is_foreign_death else Between(lead.time, None)
+
+
+def _match_events(leads: Sequence[Story]) -> Node:
+    return all_of(any_of(Exact("cluster", lead.event_id) for lead in leads), NOT_WITHDRAWN)

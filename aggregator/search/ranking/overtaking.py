@@ -1,0 +1,119 @@
+"""Finds the story that makes a headline out of date: its turn, or else a major happening that follows it.
+
+Other words for the same news change nothing.
+"""
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+
+from aggregator.happenings.detect import detect_happenings
+from aggregator.happenings.news import happening_mentions, news_happenings
+from aggregator.model import Story
+from aggregator.people.whose_news import whose_news
+from aggregator.search.ranking.describe import choose_headline
+from aggregator.search.ranking.developments import is_reversal
+from aggregator.search.ranking.turns import NewsTurn, find_turn
+from aggregator.search.ranking.undoing import (
+    DISTINCT_HAPPENINGS,
+    GRAVE_HAPPENINGS,
+    has_same_people,
+    is_plain_report,
+    is_same_language,
+    is_taken_back_by,
+    read_opening,
+)
+from aggregator.search.ranking.weight import is_major_in_english
+
+MAX_STORIES = 60  # the latest of an event
+# The happenings that each of these puts out of date
+EARLIER_STEPS = {
+    "engaged": ("dating",),
+    "married": ("dating", "engaged"),
+    "split": ("dating", "engaged"),
+    "birth": ("pregnant",),
+    "miscarriage": ("pregnant",),
+}
+
+
+def find_overtaking(shown: Story, stories: Sequence[Story], chosen_until: datetime) -> Story | None:
+    """Return the later story that turns the news of *shown* or reports a new major happening, or None.
+
+    stories: those that may be quoted, in order of publication. They are of its event, or turn its death.
+    chosen_until: the headline was chosen among the stories before this time, so only a turn among them counts.
+    """
+    others = [story for story in stories if story.id != shown.id and is_same_language(story, shown)][-MAX_STORIES:]
+    earlier = [story for story in others if story.time <= shown.time]
+    later = [story for story in others if story.time > shown.time]
+    turns = list(filter(None, (find_turn(story, [shown], earlier) for story in later)))
+    unseen = [story for story in later if story.time >= chosen_until]
+    next_steps = [story for story in unseen if is_next_step(story, shown, earlier)]
+    changes = next_steps or list_decisive(turns)
+    return choose_headline(changes) if changes else None
+
+
+def list_decisive(turns: Sequence[NewsTurn]) -> list[Story]:
+    """Return the stories of these turns of one headline. If a rumour came true and was then undone, only the latter."""
+    decisive = [turn for turn in turns if turn.kind != "come true"]
+    return [turn.story for turn in decisive or turns]
+
+
+def find_confirmation(
+    shown: Story, outcome: Story, reports: Sequence[Story], hidden: Collection[str] = ()
+) -> Story | None:
+    """Return the story that reports a death or a charge after all, unless that too has been taken back since.
+
+    outcome: the story that has overtaken *shown*. reports: in order of publication. hidden: sites to leave out.
+    """
+    if GRAVE_HAPPENINGS.isdisjoint(shown.happenings) or not is_taken_back_by(outcome, shown):
+        return None
+    known = [shown, outcome]
+    confirmation = None
+    for story in reports:
+        turn = find_turn(story, known) if story.time > outcome.time else None
+        if turn is None or not turn.is_grave or (turn.kind == "confirmed" and story.site in hidden):
+            continue
+        known.append(story)
+        confirmation = story if turn.kind == "confirmed" else None
+    return confirmation
+
+
+def is_next_step(later: Story, shown: Story, earlier: Sequence[Story]) -> bool:
+    """Return whether a plain report has a new major happening, as "Quill marries" has after "Quill is engaged"."""
+    return _has_new_happening(later, shown, earlier) and is_plain_report(later) and is_same_language(later, shown)
+
+
+def _has_new_happening(later: Story, shown: Story, earlier: Sequence[Story]) -> bool:
+    """Return whether a headline states a major happening that follows the news of *shown*, and was not yet known."""
+    known = {kind for story in (*earlier, shown) for kind in story.happenings}
+    if known.issuperset(later.happenings):  # this spares most headlines the classifier
+        return False
+    kinds = _stated_happenings(later, shown)
+    if not kinds or is_reversal(later.title) or not has_same_people(later, shown):
+        return False
+    new_kinds = {kind for kind in kinds - known if _follows(kind, shown)}
+    if not new_kinds:  # the usual case, and reading the opening takes far longer
+        return False
+    in_opening = {kind for text in read_opening(shown) for kind in detect_happenings(text, among=new_kinds)}
+    return bool(new_kinds - in_opening)
+
+
+def _follows(kind: str, shown: Story) -> bool:
+    """Return whether a happening puts a headline out of date.
+
+    A pregnancy says nothing about a quarrel. An arrest or a lawsuit is too often what the headline says in other words.
+    """
+    return kind == "death" or not set(news_happenings(shown)).isdisjoint(EARLIER_STEPS.get(kind, ()))
+
+
+def _stated_happenings(later: Story, shown: Story) -> set[str]:
+    """Return the major happenings that a headline states of those whom *shown* is about.
+
+    Of somebody who is not in the gazetteer, only a death is certain enough to be theirs.
+    """
+    if not is_major_in_english(later, shown.subject_ids):
+        return set()
+    stated = [mention for mention in happening_mentions(later) if mention.is_stated]
+    if not shown.subject_ids:
+        return {mention.kind for mention in stated if mention.kind == "death"}
+    theirs = {mention.kind for mention in stated if not mention.people.isdisjoint(whose_news(shown))}
+    return theirs & DISTINCT_HAPPENINGS

@@ -1,0 +1,212 @@
+"""Finds what became of old news, whenever that was reported, by the rules of `overtaking`."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from functools import cache
+from typing import NamedTuple
+
+from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.index.base import Index, Search
+from aggregator.index.query import states
+from aggregator.index.query.nodes import Between, Exact, FixedWords, Node, Not, Words, all_of, any_of
+from aggregator.index.query.parties import match_news
+from aggregator.model import Story
+from aggregator.search.ranking.events import NOT_WITHDRAWN
+from aggregator.search.ranking.grave_reversals import reports_survival
+from aggregator.search.ranking.overtaking import EARLIER_STEPS, is_next_step, list_decisive
+from aggregator.search.ranking.past.filler import is_filler
+from aggregator.search.ranking.past.reading import find_events, in_order, read_ends, run_searches
+from aggregator.search.ranking.same_matter import (
+    OUTCOME_WORDS,
+    denies_in_headline,
+    has_other_subject,
+    is_other_case,
+)
+from aggregator.search.ranking.turns import classify_turn, find_turn
+from aggregator.search.ranking.undoing import CASES, takes_back_grave_news, undoes
+from aggregator.search.ranking.wording import has_wording
+
+MAX_CANDIDATES = 15  # of one search
+SAME_OUTCOME = timedelta(days=3)
+
+
+class Aftermath(NamedTuple):
+    """What followed a headline.
+
+    overtaking: the story that puts it out of date, and may be shown beneath it.
+    outcomes: the stories that may do so, oldest first. Somebody can have two lawsuits, so they may concern another.
+    """
+
+    overtaking: Story | None
+    outcomes: tuple[Story, ...]
+
+
+class AftermathReader:
+    """Reads the stories that may tell what followed a headline, once for each. hidden: see `judge_aftermath`."""
+
+    def __init__(self, index: Index, hidden: Collection[str] = ()) -> None:
+        self.index = index
+        self.hidden = hidden
+        self._candidates: dict[str, list[Story]] = {}
+        self._aftermaths: dict[str, Aftermath] = {}
+
+    def judge(self, shown: Sequence[Story]) -> dict[str, Aftermath]:
+        """Return what followed each of these stories, by its id."""
+        candidates = self.read(shown)
+        for story in shown:
+            if story.id not in self._aftermaths:
+                self._aftermaths[story.id] = judge_aftermath(story, candidates[story.id], self.hidden)
+        return {story.id: self._aftermaths[story.id] for story in shown}
+
+    def read(self, shown: Sequence[Story]) -> dict[str, list[Story]]:
+        """Return the ends of each story's event and its possible outcomes in any event, oldest first, by its id."""
+        unread = [story for story in shown if story.id not in self._candidates]
+        self._add_candidates(unread, match_quotable(self.hidden))
+        if self.hidden:
+            self._add_candidates(list(filter(_is_grave, unread)), match_quotable(()))
+        return {story.id: in_order(self._candidates[story.id]) for story in shown}
+
+    def _add_candidates(self, shown: Sequence[Story], quotable: Node) -> None:
+        sizes = find_events(self.index, quotable, {story.event_id for story in shown})
+        events = read_ends(self.index, quotable, sizes)
+        for story in shown:
+            self._candidates.setdefault(story.id, []).extend(events.get(story.event_id, ()))
+        searches = [(story, search) for story in shown for search in _list_searches(story, quotable)]
+        results = run_searches(self.index, [search for _, search in searches])
+        for (story, _), stories in zip(searches, results, strict=True):
+            self._candidates[story.id] += stories
+
+
+def match_quotable(hidden: Collection[str]) -> Node:
+    """Match the dated stories that are neither withdrawn, nor promotions, nor from one of these sites."""
+    visible = [Not(Exact("site", site)) for site in hidden]
+    return all_of(Between(), NOT_WITHDRAWN, Not(Exact("is", states.PROMOTION)), *visible)
+
+
+@cache
+def match_outcome_words() -> Node:
+    """Match the headlines that have the words of any outcome but a denial."""
+    return FixedWords(tuple(map(match_words, ("settlement", "cancellation", "survival"))))
+
+
+def judge_aftermath(shown: Story, stories: Sequence[Story], hidden: Collection[str] = ()) -> Aftermath:
+    """Return what followed a headline among these stories, which are in order of publication.
+
+    hidden: sites to leave out, unless only they end a legal matter or take back a death. No dropped charge may stand
+    alone.
+    """
+    aftermath = _judge(shown, [story for story in stories if story.site not in hidden])
+    if not hidden or aftermath.outcomes or not _is_grave(shown):
+        return aftermath
+    if "law" not in shown.happenings:
+        stories = [story for story in stories if undoes(story, shown)]
+    unfiltered = _judge(shown, stories)
+    return unfiltered if unfiltered.outcomes else aftermath
+
+
+def invites_denial(shown: Story) -> bool:
+    """Return whether a denial in its event probably answers this story, because it is a rumour or an allegation.
+
+    Over weeks, the event of any other news collects denials of details.
+    """
+    return shown.evidence is not None and shown.evidence.label not in ("on_record", "denial")
+
+
+def first_reports(outcomes: Sequence[Story]) -> list[Story]:
+    """Leave out each story that was published within SAME_OUTCOME of one that comes before it and is kept."""
+    distinct: list[Story] = []
+    for story in outcomes:
+        if all(abs(story.time - other.time) > SAME_OUTCOME for other in distinct):
+            distinct.append(story)
+    return distinct
+
+
+def _is_grave(story: Story) -> bool:
+    return "law" in story.happenings or "death" in story.happenings
+
+
+def _judge(shown: Story, stories: Sequence[Story]) -> Aftermath:
+    """An outcome comes before a denial, so "Quill acquitted" follows her arrest, and not "Quill denies fraud"."""
+    earlier = [story for story in stories if story.event_id == shown.event_id and story.time <= shown.time]
+    later = [story for story in stories if story.time > shown.time]
+    outcomes = tuple(story for story in later if _is_outcome(story, shown, earlier) and _is_report(story, shown))
+    denials = (story for story in later if denies_in_headline(story, shown) and _is_report(story, shown))
+    return Aftermath(_choose_outcome(shown, outcomes, earlier) or next(denials, None), outcomes)
+
+
+def _choose_outcome(shown: Story, outcomes: Sequence[Story], earlier: Sequence[Story]) -> Story | None:
+    """Return the first report of the first outcome. A case has several decisions, so there the last one stands."""
+    turns = list(filter(None, (find_turn(story, [shown], earlier) for story in outcomes)))
+    same_case = [story for story in outcomes if not is_other_case(story, shown)]
+    next_steps = [story for story in same_case if is_next_step(story, shown, earlier)]
+    certain = first_reports(in_order([*list_decisive(turns), *next_steps]))
+    if not certain:
+        return None
+    return certain[-1] if CASES.intersection(shown.happenings) else certain[0]
+
+
+def _is_report(story: Story, shown: Story) -> bool:
+    """After "Quill announces tour", "Quill cancels tour" is a report, but "Fans react to cancelled tour" is not."""
+    if reports_survival(story, shown) or reports_survival(shown, story):
+        return True
+    if has_other_subject(story, shown):
+        return False
+    is_comment = is_filler(story) or has_wording(story.title, "reaction")
+    return not is_comment or takes_back_grave_news(story, shown)
+
+
+def _is_outcome(later: Story, shown: Story, earlier: Sequence[Story]) -> bool:
+    """Both "Quill settles fraud lawsuit" and "Quill wins fraud lawsuit" are outcomes of "Quill sued for fraud"."""
+    return classify_turn(later, shown, earlier) is not None or is_next_step(later, shown, earlier)
+
+
+def _list_searches(shown: Story, quotable: Node) -> Iterator[Search]:
+    """Yield a search for each kind of outcome, because many outlets' denials would crowd out one acquittal."""
+
+    def search(*conditions: Node) -> Search:
+        return Search(all_of(quotable, Between(shown.time), *conditions), "oldest", MAX_CANDIDATES)
+
+    people = any_of(Exact("about", id) for id in shown.subject_ids)
+    same_matter = _match_same_matter(shown, people)
+    yield search(same_matter, match_words("denial"))
+    if shown.happenings != ("death",):  # nobody calls off a death
+        yield search(same_matter, match_words("cancellation"))
+    if CASES.intersection(shown.happenings):
+        is_own_case = shown.subject_ids and "split" not in shown.happenings  # its end often lacks the topic
+        settlements = search(people if is_own_case else same_matter, match_words("settlement"))
+        yield settlements
+        yield replace(settlements, sort="newest")
+
+    if "death" in shown.happenings:
+        yield search(any_of((people, same_matter)) if shown.subject_ids else same_matter, match_words("survival"))
+
+    steps = _list_next_steps(shown)
+    if steps and shown.subject_ids:
+        yield search(people, _match_happenings(steps), any_of(map(match_news, steps)))
+
+
+def _list_next_steps(shown: Story) -> list[str]:
+    steps = [kind for kind, earlier in EARLIER_STEPS.items() if set(earlier) & set(shown.happenings)]
+    return [*steps, "death"] if "health" in shown.happenings else steps
+
+
+def _match_same_matter(shown: Story, people: Node) -> Node:
+    """Match the stories of its event and its thread, and those in which its people have a related happening."""
+    parts: list[Node] = [Exact("cluster", shown.event_id)]
+    if shown.thread:
+        parts.append(Exact("thread", shown.thread))
+    if shown.happenings and shown.subject_ids:
+        matters = {HAPPENINGS[kind].matter for kind in shown.happenings} - {""}
+        kinds = [kind for kind in HAPPENINGS if kind in shown.happenings or HAPPENINGS[kind].matter in matters]
+        parts.append(all_of(people, _match_happenings(kinds + _list_next_steps(shown))))
+    return any_of(parts)
+
+
+def _match_happenings(kinds: Sequence[str]) -> Node:
+    return any_of(Exact("happening", kind) for kind in kinds)
+
+
+def match_words(section: str) -> Node:
+    """Match the headlines that have the words of this section of outcomes.txt."""
+    return any_of(Words(words, "title") for words in OUTCOME_WORDS[section])

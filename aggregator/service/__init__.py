@@ -1,1 +1,0 @@
-"""The service layer that the web application and the Python interface share."""

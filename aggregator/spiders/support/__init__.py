@@ -1,1 +1,0 @@
-"""Helpers for spiders: their arguments, feed exports, links to other outlets, and fetching outside a crawl."""

@@ -1,1 +1,0 @@
-"""Helpers for text, URLs, dates and files."""

@@ -1,0 +1,23 @@
+"""Coverage reports: how much was written about some people in a period, by whom, and about what.
+
+report = build_report(index, gazetteer, ["zora-quill"], last_seven_days(clock), clock)
+render_text(report), render_html(report), report_workbook(report), report_mail(report)
+"""
+
+from aggregator.watch.report.building import build_report
+from aggregator.watch.report.compared_periods import last_seven_days, parse_report_period
+from aggregator.watch.report.rendering import ReportMail, render_html, render_text, report_mail
+from aggregator.watch.report.sections import CoverageReport
+from aggregator.watch.report.workbook import report_workbook
+
+__all__ = [
+    "CoverageReport",
+    "ReportMail",
+    "build_report",
+    "last_seven_days",
+    "parse_report_period",
+    "render_html",
+    "render_text",
+    "report_mail",
+    "report_workbook",
+]

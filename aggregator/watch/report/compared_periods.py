@@ -1,0 +1,92 @@
+"""The period of a report, and the one that it is compared with."""
+
+import re
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+
+from aggregator.errors import BadInput
+from aggregator.index.query.nodes import Between
+from aggregator.search.lookup import parse_time_range
+from aggregator.utils.days import Clock
+from aggregator.utils.named_times import WEEKDAY
+from aggregator.watch.report.sections import ReportPeriod
+
+WEEK = timedelta(days=7)
+MAX_PERIOD = timedelta(weeks=390)  # a timeline has at most 400 weeks
+_TWO_WEEKDAYS = re.compile(rf"\b{WEEKDAY}\b.+\b{WEEKDAY}\b", re.IGNORECASE)
+_NAMED_WEEK = re.compile(r"\b(?:this|next)\b", re.IGNORECASE)
+
+
+def last_seven_days(clock: Clock) -> Between:
+    """The seven whole days before today."""
+    today = clock.now.astimezone(clock.zone).date()
+    return Between(clock.span(today - WEEK)[0], clock.span(today)[0])
+
+
+def parse_report_period(
+    clock: Clock, period: str | None = None, since: str | None = None, until: str | None = None
+) -> Between:
+    """A period such as "last month", or its two ends, as users write them. Raises BadInput.
+
+    Without any of them, it is the last seven days.
+    """
+    if period and (since or until):
+        raise BadInput("give either a period, or since and until, but not both")
+    if period:
+        start, end = clock.since(period), clock.until(period)
+        return Between(start, end if end > start else None)  # "3 hours ago" has no end
+    if since or until:
+        return parse_time_range(since, until, clock)
+    return last_seven_days(clock)
+
+
+def find_last_complete_range(period: str, clock: Clock) -> Between | None:
+    """Return last week's range if *period* is a range of weekdays that begins today, and otherwise None.
+
+    On a Monday, a report on this week's "monday to sunday" would be nearly empty.
+    """
+    current = clock.period(period)
+    if current is None or not _TWO_WEEKDAYS.search(period) or _NAMED_WEEK.search(period):
+        return None
+    local_now = clock.now.astimezone(clock.zone)
+    today, tomorrow = clock.span(local_now.date())
+    start, end = current
+    if not today <= start < tomorrow < end:
+        return None
+    previous = replace(clock, now=local_now - WEEK).period(period)
+    if previous is None or not start - 2 * WEEK < previous[0] < start:  # the weekdays have dates beside them
+        return None
+    return Between(*previous)
+
+
+def close_period(between: Between, clock: Clock) -> ReportPeriod:
+    """The period in the clock's zone. It ends now at the latest, and without a start it is a week. Raises BadInput."""
+    end = min(between.end or clock.now, clock.now)
+    if between.start and between.start >= end:
+        raise BadInput("the period of the report has not begun yet; choose an earlier one")
+    try:
+        local_end = end.astimezone(clock.zone)
+        start = between.start.astimezone(clock.zone) if between.start else local_end - WEEK
+        start - 2 * MAX_PERIOD  # the previous period must have a date too
+    except OverflowError:
+        raise BadInput("the period of the report is too long ago; choose one in this century") from None
+    if end - start > MAX_PERIOD:
+        raise BadInput("the period of the report is longer than seven years; choose a shorter one")
+    return ReportPeriod(start, local_end)
+
+
+def previous_period(period: ReportPeriod) -> ReportPeriod:
+    """The period just before: as many calendar months if it consists of whole ones, otherwise as many local days."""
+    start, end = period.start, period.end
+    if not (_starts_month(start) and _starts_month(end)):
+        return ReportPeriod(start - (end - start), start)  # within one zone, datetimes subtract by the wall clock
+    year, month = divmod(2 * _month_number(start) - _month_number(end), 12)
+    return ReportPeriod(start.replace(year=year, month=month + 1), start)
+
+
+def _starts_month(moment: datetime) -> bool:
+    return moment.day == 1 and moment.time() == time()
+
+
+def _month_number(day: date) -> int:
+    return 12 * day.year + day.month - 1

@@ -1,0 +1,32 @@
+"""The stored merges of threads, and the events that an editor has placed."""
+
+import pytest
+
+from aggregator.clusters.threads.records import current_thread_id, forget_merge, read_pins, record_merge, record_pin
+
+
+def test_merges_are_followed_to_the_last_thread(index):
+    record_merge(index, "first", into="second")
+    record_merge(index, "second", into="third")
+    assert current_thread_id(index, "first") == "third"
+
+
+@pytest.mark.parametrize("thread", ["", "x" * 5_000], ids=["empty", "too long"])
+def test_an_invalid_thread_id_is_returned_unchanged(index, thread):
+    assert current_thread_id(index, thread) == thread
+
+
+def test_a_merge_is_forgotten_only_if_its_target_matches(index):
+    record_merge(index, "small", into="large")
+    forget_merge(index, "small", into="another")
+    assert current_thread_id(index, "small") == "large"
+    for _ in range(2):
+        forget_merge(index, "small", into="large")
+        assert current_thread_id(index, "small") == "small"
+
+
+def test_a_pin_follows_the_merge_of_its_thread(index):
+    record_pin(index, "placed", "small")
+    record_pin(index, "taken-out", None)
+    record_merge(index, "small", into="large")
+    assert read_pins(index) == {"placed": "large", "taken-out": None}

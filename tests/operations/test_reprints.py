@@ -1,0 +1,89 @@
+"""A reprint that is found later gets the hiding or the promotion of its original, unless it says something else."""
+
+from dataclasses import replace
+
+import pytest
+
+from aggregator.config import Config
+from aggregator.index.query.nodes import Exact
+from aggregator.model import Notice
+from aggregator.operations.corrections.corrector import Corrector
+from aggregator.people import load
+from aggregator.search.stand_ins import find_stand_ins
+from tests.support.backends import put_and_group
+from tests.support.durations import HOUR
+from tests.support.follow_ups import HOSPITAL, make_report
+from tests.support.newsroom import NOON
+
+ORIGINAL = replace(make_report(HOSPITAL), published_precision="minute")
+REPRINT = replace(make_report(HOSPITAL, 2, "port"), published_precision="minute")
+
+
+@pytest.fixture
+def corrector(index, tmp_path):
+    put_and_group(index, [ORIGINAL])
+    config = Config.load().model_copy(update={"digest_dir": tmp_path / "digests"})
+    return Corrector(config, index, load, "ada", NOON + HOUR)
+
+
+def with_sentence(sentence, **fields):
+    return replace(REPRINT, body=f"{REPRINT.body}\n\n{sentence}", **fields)
+
+
+def is_corrected(story):
+    return story.is_hidden or bool(story.promotion)
+
+
+@pytest.mark.parametrize("action", ["hide", "promotion"])
+@pytest.mark.parametrize(
+    "reprint",
+    [REPRINT, with_sentence("Follow us for more."), replace(REPRINT, published=NOON - HOUR)],
+    ids=["word for word", "with a footer", "published earlier"],
+)
+def test_a_later_reprint_is_corrected_until_that_is_undone(corrector, index, action, reprint):
+    change = corrector.correct(action, ORIGINAL.id)
+    (stored,) = put_and_group(index, [reprint])
+    assert is_corrected(stored)
+    corrector.undo(change.id)
+    assert not any(map(is_corrected, index.get([ORIGINAL.id, reprint.id])))
+
+
+@pytest.mark.parametrize(
+    "reprint",
+    [
+        replace(REPRINT, title="Odalys Merrowick in hospital after fall"),
+        with_sentence("Her agent later denied the report."),
+        with_sentence("She is not in hospital, her brother said."),
+        with_sentence("Correction: the theatre is open."),
+        with_sentence("Su agente lo desmiente.", language="es"),
+        replace(REPRINT, notices=(Notice("retraction", "We have retracted this story."),)),
+    ],
+)
+def test_a_reprint_with_another_headline_a_denial_or_a_correction_is_not_hidden(corrector, index, reprint):
+    corrector.correct("hide", ORIGINAL.id)
+    (stored,) = put_and_group(index, [reprint])
+    assert not stored.is_hidden
+    assert find_stand_ins(index, Exact("site", reprint.site)) == (reprint.id,)
+
+
+def test_an_excerpt_of_a_hidden_story_stays_out_of_searches(corrector, index):
+    corrector.correct("hide", ORIGINAL.id)
+    excerpt = replace(REPRINT, title="Odalys Merrowick in hospital", body=REPRINT.body.partition("She later")[0])
+    put_and_group(index, [excerpt])
+    assert not find_stand_ins(index, Exact("site", excerpt.site))
+
+
+def test_a_reprint_that_an_editor_shows_stays_shown(corrector, index):
+    corrector.correct("hide", ORIGINAL.id)
+    put_and_group(index, [REPRINT])
+    corrector.correct("show", REPRINT.id)
+    (stored,) = put_and_group(index, [replace(REPRINT, title=f"{REPRINT.title}!", fetched=NOON + 3 * HOUR)])
+    assert not stored.is_hidden
+
+
+def test_hiding_only_a_copy_never_reaches_an_original(corrector, index):
+    put_and_group(index, [REPRINT])
+    corrector.correct("hide", REPRINT.id)
+    earliest = replace(make_report(HOSPITAL, 5, "bay"), published=NOON - HOUR, published_precision="minute")
+    put_and_group(index, [earliest])
+    assert not any(story.is_hidden for story in index.get([ORIGINAL.id, earliest.id]))

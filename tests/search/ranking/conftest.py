@@ -1,0 +1,22 @@
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from aggregator.index import Index, open_index
+from aggregator.model import Story
+from tests.conftest import index as index  # the empty one, which tests/search/conftest.py hides
+
+
+@pytest.fixture
+def store(tmp_path: Path) -> Iterator[Callable[..., Index]]:
+    """A function that stores stories without regrouping them, and returns the index."""
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+
+        def load(*stories: Story) -> Index:
+            index.load(stories)
+            index.refresh()
+            return index
+
+        yield load

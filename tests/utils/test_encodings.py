@@ -1,0 +1,68 @@
+"""Decoding the files that users bring."""
+
+from pathlib import Path
+
+import pytest
+
+from aggregator.errors import BadInput
+from aggregator.operations.sites.opml import read_opml
+from aggregator.utils import encodings
+from aggregator.utils.json_records import read_json_records
+from aggregator.utils.tables import read_table
+
+
+def read_names(folder: Path, content: bytes) -> tuple[list[str], list[str]]:
+    """Return the names in a table, and the notes about it."""
+    path = folder / "table.csv"
+    path.write_bytes(content)
+    notes: list[str] = []
+    return [row.text("name") for row in read_table(path, {"name": ("name",)}, ("name",), notes.append)], notes
+
+
+@pytest.mark.parametrize("name", ["Jürgen Weißdorn", "Ada D\u00b4Arvel", "María Ümber"])
+@pytest.mark.parametrize("charset", ["cp1252", "utf-8", "utf-8-sig", "utf-16"])
+def test_a_table_reads_like_its_copy_in_utf8(tmp_path: Path, name: str, charset: str) -> None:
+    names, notes = read_names(tmp_path, f"name\r\n{name}\r\n".encode(charset))
+    assert names == [name]
+    assert bool(notes) == (charset == "cp1252")
+
+
+@pytest.mark.parametrize("charset", ["utf-8", "utf-8-sig"])
+def test_korean_is_read_as_utf8(tmp_path: Path, charset: str) -> None:
+    assert read_names(tmp_path, "name\n한하늘\n".encode(charset)) == (["한하늘"], [])
+
+
+@pytest.mark.parametrize(
+    ("charset", "line_end", "name"),
+    [("cp1252", "\r\n", "Windows-1252"), ("mac_roman", "\r", "Mac Roman")],
+)
+def test_the_note_quotes_the_first_word_with_an_accent(tmp_path: Path, charset: str, line_end: str, name: str) -> None:
+    _, (note,) = read_names(tmp_path, line_end.join(("name", "Ada Lind", "Dr Renée Quarrie", "Zoë")).encode(charset))
+    assert f"line 3 is not UTF-8, and read as {name}: 'Renée'" in note
+
+
+def test_a_json_document_gets_the_note_too(tmp_path: Path) -> None:
+    (tmp_path / "file").write_bytes('[{"title": "Die große Fähre"}]'.encode("cp1252"))
+    notes: list[str] = []
+    list(read_json_records(tmp_path / "file", lambda record: "title" in record, notes.append))
+    assert "Windows-1252: 'große'" in notes[0]
+
+
+def test_damaged_utf16_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(BadInput, match=r"table\.csv' begins like UTF-16"):
+        read_names(tmp_path, "name\nAda Lind".encode("utf-16")[:-1])
+
+
+def test_a_large_file_must_be_utf8(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(encodings, "MAX_GUESSED_BYTES", 10)
+    monkeypatch.setattr(encodings, "CHUNK_BYTES", 4)
+    text = "name\nAda Lind\nRenée Quarrie\n"
+    assert read_names(tmp_path, text.encode("utf-8-sig")) == (["Ada Lind", "Renée Quarrie"], [])
+    with pytest.raises(BadInput, match="line 3 is not UTF-8"):
+        read_names(tmp_path, text.encode("cp1252"))
+
+
+def test_an_opml_file_may_be_saved_again_in_windows_1252() -> None:
+    outline = '<outline type="rss" text="Café Weiß" xmlUrl="https://glint.example/feed"/>'
+    opml = f'<?xml version="1.0" encoding="utf-8"?><opml version="2.0"><body>{outline}</body></opml>'
+    assert [feed.title for feed in read_opml(opml.encode("cp1252"))] == ["Café Weiß"]
