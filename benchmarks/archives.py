@@ -15,9 +15,9 @@ from statistics import median
 from tempfile import TemporaryDirectory
 
 from aggregator.config import project
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.pipeline.archive.foreign import ForeignReader
 from aggregator.pipeline.foreign_pages import SiteFinder
-from aggregator.pipeline.specs import load_spiders
 from benchmarks import labelled
 from benchmarks.results import Results
 
@@ -69,7 +69,7 @@ def main() -> None:
     size_bytes = parser.parse_args().megabytes * 10**6
     files = sorted(labelled.locate("extraction", "pages").rglob("*.gz"))
     bodies = [gzip.decompress(file.read_bytes()) for file in files[:MAX_PAGES]]
-    finder = SiteFinder(load_spiders(project.SITES).values())
+    finder = SiteFinder(scan_sites(project.SITES, on_fault="raise").spiders.values())
     with TemporaryDirectory() as folder:
         path = Path(folder, "news.warc.gz")
         write_archive(path, bodies, size_bytes)

@@ -11,19 +11,21 @@ import json
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 from aggregator.config import Config
 from aggregator.digest import Edition
+from aggregator.digest.series import Series
+from aggregator.digest.service import DigestService
 from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.operations.importing.importer import parse_story
 from aggregator.people import load
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.watch.digests import DigestService
+from aggregator.watch.digest_series import open_watch_digests
 from aggregator.watch.watch import Watch
 from benchmarks import labelled
 from benchmarks.results import Results
@@ -89,10 +91,11 @@ def compose_digests(rows: Sequence[Row], days: Iterable[date]) -> Iterator[tuple
             index.put([pipeline.analyse(_parse(row)) for row in rows if last_day < row["published"][:10] <= str(day)])
             index.refresh()
             last_day = str(day)
-            yield "general", service.get_digest(day, None).edition
-            yield "unselected", replace(service, people=STARS).get_digest(day, None).edition
+            yield "general", service.get_digest(day).edition
+            yield "unselected", service.for_series(Series(people=STARS)).get_digest(day).edition
             for name, query in QUERIES.items():
-                yield name, service.get_digest(day, Watch(name, query, ("feed",), service.now, "digest")).edition
+                watch = Watch(name, query, ("feed",), service.now, "digest")
+                yield name, open_watch_digests(service, watch).get_digest(day).edition
 
 
 def _parse(row: Row) -> Story:

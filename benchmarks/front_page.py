@@ -16,9 +16,9 @@ import lxml.html
 from aggregator.config import Config
 from aggregator.index import open_configured_index
 from aggregator.people import load
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize
+from aggregator.web.context import AppContext
 from aggregator.web.html.events import front_page
 from aggregator.web.readers import ReaderState
 from aggregator.web.views.front import FrontPageParams

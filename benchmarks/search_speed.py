@@ -25,9 +25,9 @@ from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
 from aggregator.index.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
 from aggregator.web.app import create_app
+from aggregator.web.context import AppContext
 from aggregator.web.server import create_server, listen
 from benchmarks.corpus import Corpus, Query, mark_as_threaded
 from benchmarks.peers.fts5 import Fts5

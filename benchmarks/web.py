@@ -35,9 +35,9 @@ from starlette.testclient import TestClient
 
 from aggregator.config import Config
 from aggregator.index import open_index
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
 from aggregator.web.app import create_app
+from aggregator.web.context import AppContext
 from aggregator.web.server import create_server, listen
 from benchmarks.corpus import START, Corpus, fill, person_id, time_of
 from benchmarks.results import Results

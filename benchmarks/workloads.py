@@ -10,7 +10,7 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from aggregator.config import Config
-from aggregator.digest.composing import compose_day, load_or_compose
+from aggregator.digest.service import DigestService
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import AggregatorError
 from aggregator.index import Index, Search, open_index
@@ -125,10 +125,8 @@ class Workload:
                 index.cluster_pending()
 
     def _compose_digest(self, index: Index) -> None:
-        store, date = DigestStore(self._config.digest_dir, "UTC"), day(self._start).date()
-        load_or_compose(
-            store, date, self._clock.now, lambda: compose_day(index, store, date, self._clock, per_person=5), save=True
-        )
+        config = self._config.model_copy(update={"timezone": "UTC"})
+        DigestService(index, config, self._clock.now).get_digest(day(self._start).date())
 
     def find_problems(self, acknowledged: Sequence[str]) -> Iterator[str]:
         """Describe lost, duplicated or silently missing data, both now and after running the job again."""

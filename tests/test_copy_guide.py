@@ -83,6 +83,13 @@ def test_a_complete_day_is_marked_once(load):
     assert select("SELECT day FROM complete_days") == [(YESTERDAY,)]
 
 
+def test_a_copy_that_starts_again_has_no_complete_day(load):
+    load(YESTERDAY)
+    shutil.rmtree("var/changes")
+    assert load() == 0
+    assert select("SELECT day FROM complete_days") == []
+
+
 def test_no_day_is_marked_if_the_export_fails(load, capsys):
     load()
     Path("var/changes/.state").write_text("damaged")

@@ -1,4 +1,4 @@
-"""Delivers messages by mail, webhook or file. A watch's feed needs no delivery, because readers fetch it."""
+"""Delivers messages by mail, webhook or file."""
 
 from aggregator.channels.address import Channel, parse_channel
 from aggregator.channels.delivery import Sender

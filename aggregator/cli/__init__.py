@@ -1,4 +1,4 @@
-"""The `aggregator` command. This package only parses arguments and prints results; the other packages do the work."""
+"""The `aggregator` command, which parses arguments and prints what the other packages have found."""
 
 import errno
 import io

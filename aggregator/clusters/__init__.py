@@ -1,8 +1,4 @@
-"""Groups stories into events, and finds who reported each first.
-
-from aggregator.clusters import ClusterInput, assign_events, profile
-assign_events([ClusterInput("a", profile(title, body, people), published), ...])
-"""
+"""Groups stories into duplicates, events and threads."""
 
 from aggregator.clusters.assigner import assign_events
 from aggregator.clusters.profiles import profile

@@ -8,14 +8,12 @@ from typing import TYPE_CHECKING, Final
 
 from aggregator.config import Config, project
 from aggregator.crawl.schedule.disabled_sites import load_disabled
+from aggregator.crawl.schedule.job import MAINTENANCE_JOB_NAMES
+from aggregator.crawl.specs.loading import OnFault, SiteScan, scan_sites
 from aggregator.errors import BadSetting, UnknownSite
-from aggregator.pipeline.archive.runs import unfinished_files
+from aggregator.pipeline.plain_spiders import is_news_spider
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.scrapy_settings import scrapy_settings
-from aggregator.pipeline.specs import Spec, describe_spiders, disabled_by_default, is_news_spider
-from aggregator.pipeline.spider_modules import scan_and_log_faults, scan_spiders
-from aggregator.pipeline.stats.counts import CrawlCounts
-from aggregator.utils.counts import pluralize
 from aggregator.utils.store.entries import KeyValueStore
 
 if TYPE_CHECKING:
@@ -52,29 +50,19 @@ def _crawl_settings(config: Config, site_count: int) -> "Settings":
     return settings
 
 
+def _scan_project(config: Config, *, on_fault: OnFault = "log") -> SiteScan:
+    project.activate()
+    return scan_sites(config.spider_modules, on_fault=on_fault)
+
+
 def site_names(config: Config) -> tuple[str, ...]:
     """Return the sorted names of all sites, including closed ones. A site whose file is broken is left out."""
-    return tuple(_project_specs(config))
+    return tuple(_scan_project(config).specs)
 
 
 def find_broken_sites(config: Config) -> dict[str, str]:
     """Return what is wrong with the file of each site that cannot be loaded, by site."""
-    project.activate()
-    return scan_spiders(config.spider_modules).faults
-
-
-def _project_specs(config: Config) -> dict[str, Spec]:
-    """Return the spec of each site whose file can be loaded, sorted by name."""
-    specs, _ = _scan_project(config)
-    return specs
-
-
-def _scan_project(config: Config) -> tuple[dict[str, Spec], dict[str, str]]:
-    """Return the sorted specs and the faults of the other sites, from one scan, as an idle scheduler repeats it."""
-    project.activate()
-    scan = scan_and_log_faults(config.spider_modules)
-    spiders = dict(sorted(scan.spiders.items()))
-    return describe_spiders(spiders, config.spider_modules), scan.faults
+    return _scan_project(config, on_fault="ignore").faults
 
 
 def build_plan(config: Config) -> "Plan":
@@ -85,19 +73,16 @@ def build_plan(config: Config) -> "Plan":
 
 def check_job_names(config: Config) -> None:
     """Raise BadSetting if JOBS has a job that doesn't exist."""
-    from aggregator.operations.jobs.maintenance import MAINTENANCE_JOBS  # imports much that a crawl doesn't need
-
     for name in config.jobs:
-        if name not in MAINTENANCE_JOBS:
-            raise BadSetting(f"JOBS: unknown job {name!r}. Use one of: {', '.join(MAINTENANCE_JOBS)}")
+        if name not in MAINTENANCE_JOB_NAMES:
+            raise BadSetting(f"JOBS: unknown job {name!r}. Use one of: {', '.join(MAINTENANCE_JOB_NAMES)}")
 
 
 def check_fixed_schedules(config: Config) -> None:
     """Raise BadSetting if EVERY has a site that doesn't exist. The plan ignores it, because it may just be removed."""
     if not config.every:
         return
-    project.activate()
-    scan = scan_spiders(config.spider_modules)
+    scan = _scan_project(config, on_fault="ignore")
     for name in config.every:
         if name not in scan.spiders and name not in scan.faults:
             raise BadSetting(f"EVERY: unknown site {name!r}. Run `aggregator sites list` to see all sites")
@@ -107,9 +92,9 @@ def build_crawl_plan(config: Config) -> "Plan":
     """Return the crawl schedule of all open sites, with the fixed intervals of their specs and of EVERY."""
     from aggregator.crawl.schedule.timing.plan import Plan  # imports the metrics and the channels
 
-    specs, faults = _scan_project(config)
-    intervals = {name: config.every.get(name, spec.every) for name, spec in specs.items() if not spec.closed_since}
-    return Plan(config, intervals, disabled_by_default(specs), has_broken_sites=bool(faults))
+    scan = _scan_project(config)
+    intervals = {name: config.every.get(name, scan.specs[name].every) for name in scan.open_sites}
+    return Plan(config, intervals, scan.disabled_by_default, has_broken_sites=bool(scan.faults))
 
 
 def select_sites(config: Config, sites: Sequence[str]) -> tuple[str, ...]:
@@ -117,26 +102,25 @@ def select_sites(config: Config, sites: Sequence[str]) -> tuple[str, ...]:
 
     Raises UnknownSite, and BadSetting if the file of a given site is broken.
     """
-    specs = _project_specs(config)
+    scan = _scan_project(config)
     for site in sites:
-        if site in specs:
+        if site in scan.specs:
             continue
-        if fault := find_broken_sites(config).get(site):
+        if fault := scan.faults.get(site):
             raise BadSetting(fault)
-        if similar := difflib.get_close_matches(site.lower(), specs, n=3):
+        if similar := difflib.get_close_matches(site.lower(), scan.specs, n=3):
             raise UnknownSite(f"Unknown site {site!r}; did you mean {' or '.join(similar)}?")
         raise UnknownSite(f"Unknown site {site!r}. Run `aggregator sites list` to see all sites")
     if sites:
         return tuple(dict.fromkeys(sites))
-    return tuple(name for name, spec in specs.items() if not spec.closed_since)
+    return scan.open_sites
 
 
 def enabled_sites(config: Config, store: KeyValueStore) -> tuple[str, ...]:
     """Return the sites that are neither closed nor disabled. Raises BadSetting, IndexUnavailable."""
-    specs = _project_specs(config)
-    sites = select_sites(config, ())
-    disabled = load_disabled(store, disabled_by_default(specs), among=sites)
-    return tuple(site for site in sites if site not in disabled)
+    scan = _scan_project(config)
+    disabled = load_disabled(store, scan.disabled_by_default, among=scan.open_sites)
+    return tuple(site for site in scan.open_sites if site not in disabled)
 
 
 def crawl(
@@ -155,19 +139,17 @@ def crawl(
     """
     from scrapy.crawler import AsyncCrawlerProcess
 
-    from aggregator.pipeline.plain_spiders import prepare_plain_spider
-
     process = AsyncCrawlerProcess(_crawl_settings(run.config, len(sites)))
     logging.getLogger("scrapy").setLevel(logging.INFO)
     _check_feed_files(process.settings, len(sites))
-    run.remove_false_names(scan_spiders(run.config.spider_modules).spiders)
+    run.remove_false_names(_scan_project(run.config, on_fault="ignore").spiders)
     sites_by_task = {}  # each with its crawler
     for site in sites:
         run.counts_for(site)  # a site that finds nothing is listed in the summary, too
         try:
             crawler = process.create_crawler(site)
             _check_custom_settings(site, crawler)
-            if not is_news_spider(crawler.spidercls) and not prepare_plain_spider(crawler, run):
+            if not is_news_spider(crawler.spidercls) and not _prepare_plain_spider(crawler, run):
                 on_finished(site)
                 continue
             task = process.crawl(crawler, **(arguments or {}))
@@ -188,6 +170,31 @@ def crawl(
     process.start()
 
 
+def _prepare_plain_spider(crawler: "Crawler", run: Run) -> bool:
+    """Take the lease on a plain spider's site, and count its items. Return False if the site is not to be crawled now.
+
+    The time of a crawl is recorded under its lease. Without one, the spider would be due again at once. The lease is
+    taken before the crawler starts, because even a crawler that closes at once overwrites its feed exports.
+    Raises IndexUnavailable.
+    """
+    from scrapy import signals
+
+    site = crawler.spidercls.name
+    counts = run.counts_for(site)
+    counts.is_plain_spider = True
+
+    def join_run() -> None:
+        run.add_crawler(crawler)  # the run then records the result and releases the lease when this crawler ends
+
+    def count_item() -> None:
+        counts.yielded_items += 1
+
+    crawler.signals.connect(join_run, signals.spider_opened, weak=False)
+    crawler.signals.connect(count_item, signals.item_scraped, weak=False)
+    crawler.signals.connect(count_item, signals.item_dropped, weak=False)
+    return run.try_start_site(site)
+
+
 def _check_feed_files(settings: "Settings", site_count: int) -> None:
     """Raise BadSetting if several sites would write to the same file in FEEDS."""
     for file in settings.getdict("FEEDS"):
@@ -204,18 +211,3 @@ def _check_custom_settings(site: str, crawler: "Crawler") -> None:
         Config.from_settings(crawler.settings)
     for name in RUN_WIDE_SETTINGS & custom_settings.keys():
         log.warning("%s of site %r has no effect, because all sites share it. Set it in settings/", name, site)
-
-
-def replay_unfinished(config: Config, report: Callable[[str], None]) -> Mapping[str, CrawlCounts]:
-    """Index the pages that interrupted runs archived but did not index. Returns the statistics by site.
-
-    Raises ArchiveFull or IndexUnavailable; the files then stay where they are.
-    """
-    paths = unfinished_files(config.archive_dir)
-    if not paths:
-        return {}
-    from aggregator.pipeline.reprocess.replay import replay  # few crawls have anything to replay
-
-    earlier_runs = pluralize(len(paths), "earlier run that was", "earlier runs that were")
-    report(f"finishing {earlier_runs} interrupted")
-    return replay(config, paths)

@@ -6,7 +6,7 @@ Both take `denials`, which are further stories of the event that may deny the ch
 from collections.abc import Sequence
 
 from aggregator.attribution.outlet_names import outlet_name
-from aggregator.digest.edition import BriefEvent, StoryLink
+from aggregator.digest.items import BriefEvent, StoryLink
 from aggregator.digest.leads import choose_lead
 from aggregator.digest.quotes import choose_quote
 from aggregator.digest.sections import display_title

@@ -8,9 +8,11 @@ from urllib.parse import urlencode
 
 from aggregator.config.translation import format_day_and_month, gettext, ngettext
 from aggregator.digest.chosen import ChosenPerson
-from aggregator.digest.edition import BriefEvent, Clip, DigestEvent, Edition, RosterLine, count_minutes
+from aggregator.digest.edition import Edition, count_minutes
 from aggregator.digest.event_parts import build_overnight_mentions
+from aggregator.digest.items import BriefEvent, Clip, DigestEvent
 from aggregator.digest.parts import Arrangement, DigestPart, Naming, News, PartItem, drop_empty, join_names, lead_of
+from aggregator.digest.roster_line import RosterLine
 
 MAX_OVERNIGHT_LINES = 3
 MAX_SHARED_LINES = 3  # for the stories that stand under an earlier name too

@@ -8,11 +8,13 @@ from zoneinfo import ZoneInfo
 
 from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest.chosen import Appearance, DayAppearances, find_appearances
-from aggregator.digest.edition import BriefEvent, Clip, Edition, RosterLine
+from aggregator.digest.edition import Edition
 from aggregator.digest.events import EventSelection
+from aggregator.digest.items import BriefEvent, Clip
 from aggregator.digest.old_news import find_turns
 from aggregator.digest.quotes import quote_story
 from aggregator.digest.retellings import group_retellings
+from aggregator.digest.roster_line import RosterLine
 from aggregator.digest.sections import build_entry
 from aggregator.digest.selection import DayStories, gather, story_time
 from aggregator.digest.suitability import is_rumour

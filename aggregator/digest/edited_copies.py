@@ -1,4 +1,4 @@
-"""Keeps what somebody has written into the file of a digest, before a correction replaces that file."""
+"""Keeps what somebody has written into the file of a digest, before that file is replaced."""
 
 import os
 from dataclasses import replace

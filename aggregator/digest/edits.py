@@ -1,6 +1,6 @@
 """An editor's changes to the digest of a day. They name events and stories only by id, so the draft stays current."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Set
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from typing import Any
@@ -131,6 +131,20 @@ def update_edits(index: Index, day: date, change: Callable[[DigestEdits], Digest
         return to_dict(edits)
 
     update_entry(index, KIND, day.isoformat(), edit_entry)
+
+
+def delete_notes(index: Index, story_ids: Set[str]) -> None:
+    """Delete the notes that are stored under the ids of stories which are taken down. No digest could show them."""
+
+    def without_notes(entry: StoreEntry | None) -> dict[str, Any] | None:
+        if entry is None:
+            return None
+        notes = {id: note for id, note in entry.value["notes"].items() if id not in story_ids}
+        return {**entry.value, "notes": notes}
+
+    for entry in index.list_entries(KIND):
+        if not story_ids.isdisjoint(entry.value.get("notes", ())):
+            update_entry(index, KIND, entry.key, without_notes)
 
 
 def current_events(index: Index, ids: Iterable[str]) -> dict[str, str]:

@@ -10,7 +10,8 @@ from dataclasses import replace
 from aggregator.config.translation import gettext, ngettext
 from aggregator.digest.chosen import NAME_ONLY
 from aggregator.digest.editing import shorten_event
-from aggregator.digest.edition import BriefEvent, DigestEntry, Edition, RosterLine, Section
+from aggregator.digest.edition import Edition
+from aggregator.digest.items import BriefEvent, DigestEntry, Section
 from aggregator.digest.parts import (
     Arrangement,
     DigestPart,
@@ -22,6 +23,7 @@ from aggregator.digest.parts import (
     join_names,
     lead_of,
 )
+from aggregator.digest.roster_line import RosterLine
 from aggregator.utils.printable import sanitize
 
 PersonEntry = tuple[RosterLine, DigestEntry]  # a person with one of their entries

@@ -6,9 +6,10 @@ from dataclasses import replace
 from typing import Any
 
 from aggregator.digest.corrections import list_shown_stories, shown_story_id
-from aggregator.digest.edition import Clip, Edition
+from aggregator.digest.edition import Edition
 from aggregator.digest.file_sources import FileSource
 from aggregator.digest.files import find_linked_urls
+from aggregator.digest.items import Clip
 from aggregator.digest.render import render
 from aggregator.index.base import Index
 from aggregator.index.takedowns import normalise_url, url_spellings

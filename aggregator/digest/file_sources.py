@@ -38,6 +38,10 @@ class FileSource:
     language: str = ENGLISH
     is_edited_copy: bool = False
 
+    def is_edited_in(self, text: str) -> bool:
+        """Return whether the text of its file is known to differ from what we last wrote."""
+        return bool(self.checksum) and self.checksum != text_checksum(text)
+
 
 def text_checksum(text: str) -> str:
     return sha256(text.encode("utf-8", "replace")).hexdigest()

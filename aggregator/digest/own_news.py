@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 
 from aggregator.digest.chosen import Appearance, DayAppearances, find_appearances
-from aggregator.digest.edition import DigestEvent
+from aggregator.digest.items import DigestEvent
 from aggregator.digest.quotes import summarise_event
 from aggregator.digest.selection import DayStories
 from aggregator.model import Story

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from aggregator.config.translation import with_colon
-from aggregator.digest.edition import BriefEvent, Clip, DigestEntry, DigestEvent, ItemUpdate, updates_of
+from aggregator.digest.items import BriefEvent, Clip, DigestEntry, DigestEvent, ItemUpdate, updates_of
 from aggregator.digest.later_headlines import LaterHeadline
 from aggregator.utils.printable import comparison_key
 

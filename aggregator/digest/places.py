@@ -9,8 +9,9 @@ from dataclasses import dataclass, replace
 
 from aggregator.digest.briefs import build_brief
 from aggregator.digest.chosen import Appearance, ChosenPerson, DayAppearances
-from aggregator.digest.edition import BriefEvent, Edition
+from aggregator.digest.edition import Edition
 from aggregator.digest.events import EventSelection, load_denials
+from aggregator.digest.items import BriefEvent
 from aggregator.digest.roster import has_words, list_headlines
 from aggregator.digest.selection import DayStories
 from aggregator.digest.suitability import keep_suitable

@@ -7,7 +7,9 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from aggregator.digest.chosen import Appearance, ChosenPerson, DayAppearances, match_chosen
-from aggregator.digest.edition import DigestEntry, Edition, RosterLine
+from aggregator.digest.edition import Edition
+from aggregator.digest.items import DigestEntry
+from aggregator.digest.roster_line import RosterLine
 from aggregator.digest.sections import build_entry, display_title
 from aggregator.digest.selection import period_query
 from aggregator.index.base import Index, Search

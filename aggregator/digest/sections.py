@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from zoneinfo import ZoneInfo
 
 from aggregator.attribution.outlet_names import outlet_name
-from aggregator.digest.edition import DigestEntry, Section
 from aggregator.digest.excerpt import excerpt
+from aggregator.digest.items import DigestEntry, Section
 from aggregator.digest.selection import DayStories
 from aggregator.digest.unlisted_people import tag_printed_people
 from aggregator.model import HEADLINE, Story, TaggedPerson

@@ -8,17 +8,8 @@ from io import StringIO
 
 from aggregator.digest.changes import StoryChange
 from aggregator.digest.chosen import NAME_ONLY
-from aggregator.digest.edition import (
-    BriefEvent,
-    Clip,
-    DigestEntry,
-    DigestEvent,
-    Edition,
-    Section,
-    StoryLink,
-    later_of,
-    updates_of,
-)
+from aggregator.digest.edition import Edition
+from aggregator.digest.items import BriefEvent, Clip, DigestEntry, DigestEvent, Section, StoryLink, later_of, updates_of
 from aggregator.digest.quotes import CreditedQuote
 from aggregator.digest.unread_outlets import describe_unread_outlets
 from aggregator.utils.printable import sanitize

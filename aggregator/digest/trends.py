@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from aggregator.attribution.outlet_names import outlet_name
-from aggregator.digest.edition import Comeback, NewName, Trend
+from aggregator.digest.items import Comeback, NewName, Trend
 from aggregator.digest.sections import StoriesByPerson, count_about, names_by_id, person_name
 from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index, Search

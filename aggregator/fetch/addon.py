@@ -37,7 +37,7 @@ DEFAULTS: dict[str, Any] = {
     "DOWNLOAD_MAXSIZE": 8 * 1024 * 1024,
     "DOWNLOAD_TIMEOUT": 30.0,
     "DOWNLOAD_VERIFY_CERTIFICATES": True,
-    "ITEM_PROCESSOR": "aggregator.pipeline.processor.ItemProcessor",
+    "ITEM_PROCESSOR": "aggregator.item_processor.CrawlProcessor",
     "LOG_FORMATTER": "aggregator.pipeline.log_formatter.CrawlLogFormatter",
     "PROXY": "",
     "METAREFRESH_MAXDELAY": 5,  # seconds; a page that reloads itself every minute is not a redirect

@@ -1,4 +1,1 @@
-"""Happenings: what a headline is about, such as a split, a birth or a lawsuit.
-
-A happening is a topic, not a fact: "split" also covers a split that is rumoured or denied.
-"""
+"""Finds what a headline is about, such as a split or a lawsuit, even if that is only rumoured or denied."""

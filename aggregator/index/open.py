@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from aggregator.config.permissions import PRIVATE_FOLDER_MODE, close_to_others, find_var
 from aggregator.errors import BadSetting
 from aggregator.index.base import Index
-from aggregator.index.embedded.index import EmbeddedIndex
 from aggregator.utils.files import make_folder
 
 if TYPE_CHECKING:
@@ -32,6 +31,8 @@ def open_index(
     """
     scheme, _, path = address.partition(":")
     if scheme == "embedded" and path:
+        from aggregator.index.embedded.index import EmbeddedIndex  # a project needs only one of the backends
+
         return EmbeddedIndex(Path(path))
     if is_server_address(address):
         from aggregator.index.elastic.index import ElasticIndex  # the Elasticsearch client is slow to import

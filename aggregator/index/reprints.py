@@ -6,9 +6,8 @@ from functools import partial
 from aggregator.clusters.dedupe.assignments import Assignment
 from aggregator.clusters.dedupe.event_corrections import CorrectableIndex
 from aggregator.clusters.dedupe.originals import read_in_chunks
-from aggregator.clusters.words import is_negated
 from aggregator.index.audit_log import get_change, id_prefix
-from aggregator.model import Correction, Story, is_english_or_unknown
+from aggregator.model import Correction, Story
 from aggregator.revisions.copies import corrects
 from aggregator.revisions.corrections import has_correction, without_corrections
 from aggregator.utils.printable import comparison_key
@@ -57,24 +56,17 @@ def _add_corrections(added: Sequence[Correction], story: Story) -> list[Correcti
 
 def only_repeats(reprint: Story, source: Story) -> bool:
     """Return whether a reprint has the headline of its source, and adds neither a denial nor a correction."""
-    if comparison_key(reprint.title) != comparison_key(source.title) or corrects(reprint, source):
-        return False
+    return comparison_key(reprint.title) == comparison_key(source.title) and not may_contradict(reprint, source)
+
+
+def may_contradict(reprint: Story, source: Story) -> bool:
+    """Return whether a reprint may add a denial or a correction to the text of its source."""
+    if corrects(reprint, source):
+        return True
     known_text = comparison_key(source.body)
     added = [sentence for sentence in split_sentences(reprint.body) if comparison_key(sentence) not in known_text]
-    return not any(_may_dispute(sentence, without_corrections(reprint)) for sentence in added)
+    if not added:
+        return False
+    from aggregator.claims.disputes import may_dispute  # it loads many patterns and trafilatura
 
-
-def _may_dispute(text: str, story: Story) -> bool:
-    """Return whether a sentence of a story may be a denial or a correction. In doubt it is, so that none is hidden."""
-    from aggregator.claims.denials import is_disputed, may_deny_claim  # these load many patterns and trafilatura
-    from aggregator.claims.quotable import Sentence
-    from aggregator.reading.notices import find_notices
-
-    if not is_english_or_unknown(story.language):  # only English denials are recognised
-        return True
-    if story.evidence and story.evidence.label == "denial" and text in story.evidence.sentence:
-        return True
-    if any(notice.kind != "update" for notice in find_notices([text])):
-        return True
-    sentence = Sentence(text, "body")
-    return is_negated(text) or may_deny_claim(sentence) or is_disputed(sentence)
+    return any(may_dispute(sentence, without_corrections(reprint)) for sentence in added)

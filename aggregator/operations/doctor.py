@@ -17,7 +17,7 @@ from aggregator.crawl.schedule.job import OMITTED_JOBS_ADVICE, describe_omitted_
 from aggregator.crawl.schedule.tasks import Broker, describe_worker_problem
 from aggregator.digest.formats import Format
 from aggregator.digest.own_templates import BadTemplate, list_own_formats, template_name
-from aggregator.digest.sending.recipients import load_recipients
+from aggregator.digest.sending.recipients import digest_channels, load_recipients
 from aggregator.digest.template_check import check_template
 from aggregator.errors import AggregatorError, IndexBehind
 from aggregator.fetch.identity import has_contact, user_agent
@@ -40,7 +40,6 @@ from aggregator.utils.counts import pluralize
 from aggregator.utils.disks import network_filesystem
 from aggregator.utils.machine_zone import describe_zone_mismatch
 from aggregator.watch import list_watches
-from aggregator.watch.digests import digest_channels
 from aggregator.watch.state import suspended_channels
 
 Status = Literal["ok", "warn", "bad"]

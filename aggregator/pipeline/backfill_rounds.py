@@ -8,19 +8,30 @@ import asyncio
 import logging
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 from threading import RLock
+from typing import Protocol
 
-from aggregator.crawl.schedule.crawl_leases import CrawlLeases
 from aggregator.errors import AggregatorError
 from aggregator.pipeline.archive.runs import ArchiveWriter
-from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.pipeline.run_pages import RunPages, RunParts
 from aggregator.pipeline.site_details import SiteDetails
+from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.takedowns.gate import TakedownGate
 
 log = logging.getLogger(__name__)
 MAX_SITES_AT_ONCE = 8  # each keeps a list in memory, and this many keep a core busy at one page a second
+
+
+class SiteLeases(Protocol):
+    """The leases of a run and its turns. `aggregator.crawl.schedule.crawl_leases.CrawlLeases` describes the methods."""
+
+    def start_site(self, site: str) -> None: ...
+    def finish_site(self, site: str, counts: CrawlCounts, *, is_complete: bool) -> None: ...
+    def record_error(self, site: str, error: str) -> None: ...
+    def hold_site(self, site: str) -> None: ...
+    def release_site(self, site: str) -> None: ...
+    def update_rhythms(self) -> None: ...
+    def close(self) -> None: ...
 
 
 class Turns:
@@ -31,7 +42,7 @@ class Turns:
     thread: the one for `end`. The allocator keeps the memory of grouping for each thread that has done it.
     """
 
-    def __init__(self, run: RunParts, leases: CrawlLeases, site_details: SiteDetails) -> None:
+    def __init__(self, run: RunParts, leases: SiteLeases, site_details: SiteDetails) -> None:
         self.pages: dict[str, RunPages] = {}
         self.slots = asyncio.Semaphore(MAX_SITES_AT_ONCE)
         self.thread = ThreadPoolExecutor(1, "turns")
@@ -48,7 +59,7 @@ class Turns:
         """
         with self._lock:
             self._leases.hold_site(site)
-            gate = TakedownGate(self._run.index, list_sites=partial(list_site_domains, self._run.config))
+            gate = TakedownGate(self._run.index, list_sites=self._run.list_site_domains)
             self.pages[site] = RunPages(self._run, ArchiveWriter(self._run.config.archive_dir), gate)
             self._on_end[site] = on_end
 
@@ -58,7 +69,7 @@ class Turns:
             if pages := self.pages.pop(site, None):
                 is_done = self._run.error is None and self._store_results(site, pages)
                 pages.close_files(is_done=is_done)
-                pages.moved_takedowns.complete(self._run.config)
+                pages.moved_takedowns.complete()
             self._leases.release_site(site)
 
     def close(self) -> None:

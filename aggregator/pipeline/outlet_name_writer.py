@@ -7,7 +7,7 @@ from functools import cache, partial
 
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
-from aggregator.pipeline.specs import is_news_spider
+from aggregator.pipeline.plain_spiders import is_news_spider
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.search.sites import (
     find_declared_name,

@@ -1,29 +1,16 @@
-"""Gives a plain Scrapy spider what a `NewsSpider` arranges for itself: a part in the run, and counts."""
-
-from scrapy import signals
-from scrapy.crawler import Crawler
-
-from aggregator.pipeline.run import Run
+"""Tells a plain Scrapy spider from a `NewsSpider`, which takes its own lease and counts its own pages."""
 
 
-def prepare_plain_spider(crawler: Crawler, run: Run) -> bool:
-    """Take the lease on a plain spider's site, and count its items. Return False if the site is not to be crawled now.
+class NewsSpiderBase:
+    """Marks the class of a `NewsSpider` for the layers that cannot import it."""
 
-    The time of a crawl is recorded under its lease. Without one, the spider would be due again at once. The lease is
-    taken before the crawler starts, because even a crawler that closes at once overwrites its feed exports.
-    Raises IndexUnavailable.
-    """
-    site = crawler.spidercls.name
-    counts = run.counts_for(site)
-    counts.is_plain_spider = True
 
-    def join_run() -> None:
-        Run.of(crawler)  # the run then records the result and releases the lease when this crawler ends
+def is_news_spider(spider_class: type) -> bool:
+    """Return whether a class is a `NewsSpider` rather than a plain Scrapy spider."""
+    return issubclass(spider_class, NewsSpiderBase)
 
-    def count_item() -> None:
-        counts.yielded_items += 1
 
-    crawler.signals.connect(join_run, signals.spider_opened, weak=False)
-    crawler.signals.connect(count_item, signals.item_scraped, weak=False)
-    crawler.signals.connect(count_item, signals.item_dropped, weak=False)
-    return run.try_start_site(site)
+def is_own_plain_spider(spider_class: type) -> bool:
+    """Return whether a class is a user's plain spider, and not the one of `scrapy fetch` or of a site check."""
+    is_built_in = spider_class.__module__.startswith("scrapy.")
+    return hasattr(spider_class, "name") and not is_built_in and not is_news_spider(spider_class)

@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Protocol
 
@@ -11,6 +12,7 @@ from aggregator.drops import Drop, Gone, SearchRefused, TakedownRequested
 from aggregator.errors import AggregatorError, ArchiveFull
 from aggregator.fetch.content_signals import SEARCH
 from aggregator.index import Index
+from aggregator.index.takedowns import Takedown
 from aggregator.model import Page, PageRecord, Rejection, Story
 from aggregator.pipeline.archive.runs import ArchiveWriter
 from aggregator.pipeline.batch import Batch
@@ -36,7 +38,7 @@ log = logging.getLogger("aggregator.pipeline.run")  # the name that projects' fi
 
 
 class RunParts(Protocol):
-    """The attributes of `Run` that the work on its pages needs."""
+    """The parts of `Run` that the work on its pages needs."""
 
     config: Config
     index: Index
@@ -44,6 +46,11 @@ class RunParts(Protocol):
     signals: PublisherSignals
     site_counts: dict[str, CrawlCounts]
     error: AggregatorError | None
+
+    def list_site_domains(self) -> Mapping[str, frozenset[str]]: ...
+    def mute_new_matches(self, story: Story, topics: Collection[str]) -> None: ...
+    def mute_restored(self, story: Story) -> None: ...
+    def take_down(self, takedown: Takedown) -> None: ...
 
 
 class RunPages:
@@ -55,12 +62,12 @@ class RunPages:
         self.archive = archive
         self.gate = gate
         self._get_story = Batch(index.get, wait_s=0, apart_s=0)
-        self._edits = EditChecker(index, pool, config.archive_dir, config)
-        self.writer = BatchedIndexWriter(index)
+        self._edits = EditChecker(index, pool, config.archive_dir, run.mute_new_matches)
+        self.writer = BatchedIndexWriter(index, run.mute_restored)
         self.removals = RemovalTracker()
         self.page_log = PageLogWriter(index, self.writer, self.removals, config)
         self.failed = FailedPages(config.archive_dir)
-        self.moved_takedowns = MovedTakedowns(index, pool)
+        self.moved_takedowns = MovedTakedowns(index, pool, run.take_down)
 
     async def archive_page(self, page: Page) -> None:
         """Append the page to the archive file, unless it was taken down."""

@@ -8,8 +8,8 @@ from scrapy.crawler import Crawler
 from aggregator.errors import AggregatorError
 from aggregator.fetch.addon import is_interrupted, is_started_by_scrapy
 from aggregator.fetch.failure_stats import SUCCEEDED_STAT, count_failed_requests
+from aggregator.pipeline.plain_spiders import is_news_spider, is_own_plain_spider
 from aggregator.pipeline.signals import RUN_JOINED, SITE_FINISHED
-from aggregator.pipeline.specs import is_news_spider, is_own_plain_spider
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.stats.problems import describe_failed_crawl, describe_gap
 

@@ -2,8 +2,7 @@
 
 import time
 from abc import ABC, abstractmethod
-from functools import cached_property
-from typing import TYPE_CHECKING, Any, Self, cast
+from typing import TYPE_CHECKING
 
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError, ArchiveFull, BadSetting, IndexUnavailable
@@ -11,21 +10,14 @@ from aggregator.pipeline.blame import describe_failure, pipeline_name
 from aggregator.pipeline.item import Item
 
 if TYPE_CHECKING:
-    from scrapy.crawler import Crawler
-
     from aggregator.pipeline.run import Run
 
 
-class Stage(ABC):
-    """A Scrapy item pipeline that processes pages. Subclasses implement `process`."""
+class BaseStage(ABC):
+    """A stage that is given its run, as in a replay. `aggregator.stage.Stage` finds that of a crawl by itself."""
 
     def __init__(self, run: "Run") -> None:
         self.run = run
-
-    @classmethod
-    def from_crawler(cls, crawler: "Crawler") -> Self:
-        """Create the stage for Scrapy. It uses the run that all crawlers of the process share."""
-        return cls(cast("Run", _LazyRun(crawler)))
 
     @abstractmethod
     async def process(self, item: Item) -> Item:
@@ -68,22 +60,3 @@ class Stage(ABC):
         if isinstance(error, AggregatorError):
             return error
         return describe_failure(error, pipeline_name(self), item.page.url)
-
-
-class _LazyRun:
-    """Opens the crawler's run when a stage first uses it.
-
-    `scrapy shell` builds the stages without an event loop, and never sends them a page.
-    """
-
-    def __init__(self, crawler: "Crawler") -> None:
-        self._crawler = crawler
-
-    @cached_property
-    def _run(self) -> "Run":
-        from aggregator.pipeline.run import Run  # worker processes import this module, and must not load the index
-
-        return Run.of(self._crawler)
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._run, name)

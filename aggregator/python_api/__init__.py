@@ -1,4 +1,4 @@
-"""The Python interface. `import aggregator` offers the same names."""
+"""The Python interface, whose names `import aggregator` offers, and the MCP server."""
 
 from aggregator.errors import AggregatorError
 from aggregator.python_api.news import Celebrity, Event, NewsIndex, open

@@ -4,7 +4,7 @@ from dataclasses import fields, is_dataclass, replace
 from typing import Any, TypeVar
 
 from aggregator.digest.changes import StoryChange
-from aggregator.digest.edition import DigestEntry, ItemUpdate
+from aggregator.digest.items import DigestEntry, ItemUpdate
 from aggregator.digest.quotes import CreditedQuote, CreditedSummary
 from aggregator.fetch.content_signals import AI_INPUT
 from aggregator.pipeline.publisher_signals import PublisherSignals

@@ -4,7 +4,7 @@ import pickle
 import sys
 
 from aggregator.config import Config
-from aggregator.crawl.pages import single_fetch as visit
+from aggregator.crawl.pages import single_fetch
 from aggregator.errors import AggregatorError
 from aggregator.model import Page
 
@@ -13,15 +13,15 @@ def fetch_page(url: str) -> Page | str:
     """Fetch a URL by the rules of a crawl. Returns an error message if that fails."""
     result: Page | str = "the download was interrupted"
 
-    async def download(request: visit.FetchPage) -> None:
+    async def download(request: single_fetch.FetchPage) -> None:
         nonlocal result
         try:
             result = await request(url)
-        except visit.PageUnavailable as error:
+        except single_fetch.PageUnavailable as error:
             result = str(error)
 
     try:
-        visit.run_visits(Config.load(), [download])
+        single_fetch.run_visits(Config.load(), [download])
     except AggregatorError as error:
         return str(error)
     return result

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
 from functools import cached_property
-from itertools import islice
 from sys import maxsize
 from types import TracebackType
 from typing import Any, Final, Literal, Self
@@ -12,13 +11,12 @@ from typing import Any, Final, Literal, Self
 from aggregator import model
 from aggregator.config import Config
 from aggregator.digest import Format, render
+from aggregator.digest.service import DigestService
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.index import Search, open_configured_index
 from aggregator.index.pagelog import story_at
-from aggregator.index.query.nodes import Exact
-from aggregator.operations.importing import importer as imports
+from aggregator.operations.importing import importer
 from aggregator.operations.importing.records import store_records
-from aggregator.people import load
 from aggregator.people.facts import RelatedPerson, get_facts
 from aggregator.pipeline.export_changes import find_changes
 from aggregator.pipeline.publisher_signals import PublisherSignals
@@ -26,19 +24,18 @@ from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.python_api.ai_input import withhold_from_digest
 from aggregator.python_api.story import Change, Stories, Story
 from aggregator.search import SearchRequest
-from aggregator.search.analytics.hot_clusters import MAX_STORIES, OVERFETCH_FACTOR, describe_cluster, find_largest
-from aggregator.search.context import AppContext
+from aggregator.search.analytics.hot_clusters import describe_cluster, read_cluster_stories
+from aggregator.search.context import SearchContext
 from aggregator.search.coverage.citations import CitationGroup, group_citations
+from aggregator.search.event_lists import list_events
 from aggregator.search.filters import Filters, ResolvedFilters
 from aggregator.search.ranking.caveat_reading import read_headline_caveats
 from aggregator.search.ranking.caveats import Caveats
-from aggregator.search.ranking.events import find_top_event_ids
 from aggregator.search.results import SortOrder
 from aggregator.search.sites import load_site_names
 from aggregator.search.threads import find_threads, get_thread
 from aggregator.utils.days import Clock
 from aggregator.utils.urls import BadUrl, join_url
-from aggregator.watch.digests import DigestService
 
 Names = str | Iterable[str]
 When = str | date  # a date as people write it, or a date or datetime; a naive one is in TIMEZONE
@@ -205,11 +202,11 @@ class NewsIndex:
         tagged = [
             _to_model(story)
             if isinstance(story, model.Story)
-            else pipeline.analyse(imports.parse_story(story, "", now, people_file=self._config.people_file))
+            else pipeline.analyse(importer.parse_story(story, "", now, people_file=self._config.people_file))
             for story in stories
         ]
-        imports.ImportGate(self._index, self._config).check(*tagged)
-        raw_bodies = ["" if isinstance(story, model.Story) else imports.read_raw_body(story) for story in stories]
+        importer.ImportGate(self._index, self._config).check(*tagged)
+        raw_bodies = ["" if isinstance(story, model.Story) else importer.read_raw_body(story) for story in stories]
         tagged = store_records(self._index, [(story, None) for story in tagged], set(), raw_bodies=raw_bodies)
         self._index.refresh()
         return tuple(Story.of(stored) for stored in self._index.get([story.id for story in tagged]) if stored)
@@ -257,24 +254,17 @@ class NewsIndex:
             celebrity news first, as the front page does.
         """
         query = self._filters(day, day, celebrity=celebrity).query
-        if sort == "weight":
-            ids = find_top_event_ids(self._index, query, self._clock.now, self._context.gazetteer, limit)
-            return tuple(map(self.event, ids))
-        if sort != "heat":
+        if sort not in ("heat", "weight"):
             raise BadInput(f"unknown sort order {sort!r}; use 'heat' or 'weight'")
-        events = [self.event(id) for id in find_largest(self._index, query, OVERFETCH_FACTOR * limit)]
-        return tuple(sorted(events, key=lambda event: (-event.heat, event.id))[:limit])
+        return list_events(self._context, query, sort, limit, lambda ids: map(self._load_event, ids))
 
     def event(self, which: str) -> Event:
         """Return the event with this id, or the event of the story with this id. Raises BadInput if there is none."""
         (story,) = self._index.get([which])
-        id = story.cluster if story and story.cluster else which
-        stories = [*islice(self._index.scan(Exact("cluster", id)), MAX_STORIES)]
-        if not stories:
+        event = self._load_event(story.cluster if story and story.cluster else which)
+        if event is None:
             raise BadInput(f"the event {which!r} is not in the index; `clusters` lists them")
-        cluster = describe_cluster(id, stories, self._clock.now, self.site_names())
-        fields = {name: getattr(cluster, name) for name in model.Cluster.__slots__}
-        return Event(**fields, stories=tuple(map(Story.of, stories)))
+        return event
 
     def threads(self, since: When | None = None, celebrity: Names = (), limit: int = 10) -> tuple[model.Thread, ...]:
         """Return the threads with the most stories. A thread is the events of one running story, such as a court case.
@@ -302,7 +292,7 @@ class NewsIndex:
         """
         clock = self._clock
         digests = DigestService(self._index, self._config, clock.now, self._context.gazetteer)
-        digest, _ = digests.load_digest(clock.day(_as_text(day) or "yesterday"), None, save=False)
+        digest = digests.get_digest(clock.day(_as_text(day) or "yesterday"), save=False)
         edition = withhold_from_digest(digest.edition, self.publisher_signals()) if for_ai else digest.edition
         folder = None if for_ai else self._config.templates_dir
         config = self._config
@@ -332,8 +322,16 @@ class NewsIndex:
         return Clock.of(self._config.timezone)
 
     @cached_property
-    def _context(self) -> AppContext:
-        return AppContext(self._config, self._index, load(self._config.people_file), lambda: self._clock)
+    def _context(self) -> SearchContext:
+        return SearchContext(self._config, self._index, None, lambda: self._clock)
+
+    def _load_event(self, id: str) -> Event | None:
+        stories = read_cluster_stories(self._index, id)
+        if not stories:
+            return None
+        cluster = describe_cluster(id, stories, self._clock.now, self.site_names())
+        fields = {name: getattr(cluster, name) for name in model.Cluster.__slots__}
+        return Event(**fields, stories=tuple(map(Story.of, stories)))
 
     def _filters(self, since: When | None, until: When | None, **fields: Names) -> ResolvedFilters:
         values = {field: _as_tuple(names) for field, names in fields.items()}

@@ -1,193 +1,83 @@
-"""Everything that a request needs: the settings, the index, the gazetteer, the clock and a cache."""
+"""What the commands, the web and Python need for a search: the settings, the index, the people and the clock."""
 
-from collections.abc import Callable, Mapping
-from contextlib import suppress
-from dataclasses import dataclass, field, replace
-from functools import cache, cached_property
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from dataclasses import KW_ONLY, dataclass
+from functools import cached_property
 
-from aggregator.attribution import Outlets
-from aggregator.attribution.outlet_names import outlet_name
+from aggregator import search
 from aggregator.config import Config
-from aggregator.errors import IndexBehind, IndexReplaced, IndexUnavailable, UnknownPerson
-from aggregator.index import Index, Search
-from aggregator.index.audit_log import LAST_CORRECTION
+from aggregator.errors import UnknownPerson
+from aggregator.index import Index
 from aggregator.index.query.fields import Lookup, WordMeaning
-from aggregator.index.query.nodes import Everything, Exact, Node, Words, any_of
-from aggregator.model import Person
-from aggregator.people import Gazetteer
-from aggregator.people.facts import PersonFacts, is_listed
-from aggregator.people.public_facts import get_public_facts
-from aggregator.search import Searcher, SearchRequest, SearchResult, lookup
-from aggregator.search.analytics import hot_clusters
-from aggregator.search.descriptions import QueryDescriber
+from aggregator.people import Gazetteer, load
 from aggregator.search.filters import Filters, ResolvedFilters, resolve_filters
-from aggregator.search.lookup import NEAREST
-from aggregator.search.namesakes import count_stories
+from aggregator.search.lookup import NEAREST, build_lookup
 from aggregator.search.offers import offer_names
-from aggregator.search.one_word import PairMeaning, find_searched_name, interpret_pair, interpret_word
-from aggregator.search.result_cache import ResultCache
-from aggregator.search.sites import load_outlets, load_site_names
-from aggregator.search.suggest import CurrentTopics, Suggester
+from aggregator.search.one_word import interpret_word
+from aggregator.search.rosters import with_rosters
 from aggregator.utils.days import Clock
-from aggregator.utils.printable import sanitize
 
-if TYPE_CHECKING:
-    from aggregator.fetch.pictures import PictureCache
-
-TOPICS_TTL_S = 60
-SITE_NAME_TTL_S = 900
-SUGGESTED_EVENTS = 100  # reading their stories takes 5 ms
 MAX_ECHOED_CHARS = 100  # of an unknown name in an error message
 
 
 @dataclass(frozen=True)
-class AppContext:
-    """Thread-safe.
+class SearchContext:
+    """Resolves names and filters, and runs queries. Several threads may share it.
 
-    now: returns the current time in the configured time zone. site_names: the outlet names from the specs, by site.
-    An empty one stands for the name that the crawls have stored.
+    given_gazetteer: None stands for the project's, which is loaded on first use, because many searches never need it.
+    now: returns the current time in the configured time zone.
     guesses_words: whether the stories may decide whom one word means.
-    is_restricted: it lacks the operator's own names. It shares the cache, so a key with a typed name needs this too.
+    takes_rosters: whether a query or a filter may name a roster. It must be False for anonymous readers.
     """
 
     config: Config
     index: Index
-    gazetteer: Gazetteer
+    given_gazetteer: Gazetteer | None
     now: Callable[[], Clock]
-    cache: ResultCache = field(default_factory=ResultCache)
-    site_names: Mapping[str, str] = field(default_factory=dict)
+    _: KW_ONLY
     guesses_words: bool = True
-    is_restricted: bool = False
+    takes_rosters: bool = False
 
     @cached_property
-    def pictures(self) -> "PictureCache":
-        """Downloads and stores the pictures that outlets offer for sharing."""
-        from aggregator.fetch.pictures import open_picture_cache  # imports Scrapy
-
-        return open_picture_cache(self.config)
-
-    @cached_property
-    def suggester(self) -> Suggester:
-        """Completes the names of celebrities, the headlines of current events, and sites."""
-        return Suggester(
-            self.gazetteer,
-            lambda: self.cache.get_or_set("topics", TOPICS_TTL_S, self._load_topics, allow_stale=True),
-            lambda ids: count_stories(ids, self.gazetteer, self.index),
-        )
+    def gazetteer(self) -> Gazetteer:
+        """The list of people. Raises BadGazetteer."""
+        if self.given_gazetteer is None:
+            return load(self.config.people_file)
+        return self.given_gazetteer
 
     @cached_property
-    def searcher(self) -> Searcher:
-        """Runs the queries that people type."""
-        return Searcher(self.index, lambda: self.gazetteer, self.query_lookup, guesses_words=self.guesses_words)
+    def searcher(self) -> "search.Searcher":
+        """Runs the queries that people type. Its code is imported on first use."""
+        return search.Searcher(self.index, lambda: self.gazetteer, self.query_lookup, guesses_words=self.guesses_words)
 
     @cached_property
     def query_lookup(self) -> Lookup:
         """Resolves the names and times in a query."""
         zone = self.now().zone
-        return lookup.build_lookup(lambda: self.gazetteer, lambda text: self.now().period(text), self.index, zone)
+        lookup = build_lookup(lambda: self.gazetteer, lambda text: self.now().period(text), self.index, zone)
+        return with_rosters(lookup, lambda: self.gazetteer) if self.takes_rosters else lookup
 
-    @cached_property
-    def without_guesses(self) -> "AppContext":
-        """The context for a stored search, such as a feed, whose person must not change with the news."""
-        context = replace(self, guesses_words=False)
-        vars(context).update(pictures=self.pictures, suggester=self.suggester)
-        return context
+    def resolve_filters(
+        self, filters: Filters, *, dashes: str = "", unknown_name_error: Callable[[str], UnknownPerson] | None = None
+    ) -> ResolvedFilters:
+        """One query for all filters, and the notes on them. Raises BadInput, UnknownPerson.
 
-    @property
-    def outlets(self) -> Outlets:
-        """The table of outlets that ships with the program."""
-        return load_outlets()
+        dashes: what stands before the name of a filter in an error. unknown_name_error: replaces `unknown_person`.
+        """
+        return resolve_filters(
+            filters,
+            self.index,
+            lambda: self.gazetteer,
+            self.now(),
+            unknown_name_error or self.unknown_person,
+            dashes=dashes,
+            guesses_words=self.guesses_words,
+            takes_rosters=self.takes_rosters,
+        )
 
-    def prepare(self) -> None:
-        """Get ready to serve: cache stories from now on, and load all tables, which takes about a second."""
-        self.index.cache_stories()
-        self.gazetteer.find("")
-        _ = self.outlets
-        self.suggester.suggest("a")
-        with suppress(IndexBehind):  # after an upgrade, the server must start while the full-text index is rebuilt
-            self.searcher.find(SearchRequest("celebrity news", Search(limit=0)))
-
-    def expire_cache(self) -> None:
-        """Invalidate the cache if the index has changed or an editor has made a correction."""
-        try:
-            last_correction = self.index.get_entry(*LAST_CORRECTION)  # first, so that the token is at least as new
-            self.cache.set_index_state(self.index.change_token())
-            self.cache.set_generation(last_correction.version if last_correction else 0)
-        except IndexReplaced:
-            self.cache.clear()  # no takedown reaches the old index
-        except IndexUnavailable:
-            return  # during an outage, cached pages are better than none
-
-    def postpone_expiry(self) -> Callable[[bool], None] | None:
-        """Like `expire_cache`, but return the questions that can wait, as a check for `ResultCache.begin_request`."""
-        is_reading_live = getattr(self.index, "is_reading_live", None)
-        if is_reading_live is None:  # the embedded index answers them at once
-            self.expire_cache()
-            return None
-
-        @cache
-        def check_corrections() -> None:
-            with suppress(IndexUnavailable):
-                last_correction = self.index.get_entry(*LAST_CORRECTION)
-                self.cache.set_generation(last_correction.version if last_correction else 0)
-
-        @cache
-        def check_stories() -> None:
-            with suppress(IndexUnavailable):
-                self.cache.set_index_state(self.index.change_token())
-
-        def check(allow_stale: bool) -> None:
-            check_corrections()
-            if not allow_stale:
-                check_stories()
-
-        if not is_reading_live():
-            check_stories()  # a new token also ends the sharing of an outdated point in time
-        return check
-
-    def stop_clock(self) -> "AppContext":
-        """Return a context whose time stands still, so that a query is the same each time that it is built."""
-        clock = self.now()
-        context = replace(self, now=lambda: clock)
-        vars(context).update(pictures=self.pictures, suggester=self.suggester, searcher=self.searcher)
-        return context
-
-    def restrict_to(self, gazetteer: Gazetteer) -> "AppContext":
-        """Return a context that knows fewer names, and shares the cache and the pictures."""
-        context = replace(self, gazetteer=gazetteer, is_restricted=True)
-        vars(context).update(pictures=self.pictures)
-        return context
-
-    def describe_query(self, result: SearchResult) -> str:
-        """A sentence that says how a query was understood. Empty if it is just words."""
-        if isinstance(result.parsed, Words | Everything):
-            return ""
-        describer = QueryDescriber(self.now(), self.person_name, self.site_name, self.outlet_name)
-        return describer.sentence(result.parsed, result.interpretation.names)
-
-    def person(self, slug: str) -> Person:
-        """The person with this id, or the one that it was merged into. Raises UnknownPerson."""
-        try:
-            return self.gazetteer.person(slug)
-        except UnknownPerson:
-            raise UnknownPerson(f"No celebrity has the id {slug[:MAX_ECHOED_CHARS]!r}; search by name") from None
-
-    def person_facts(self, slug: str) -> PersonFacts:
-        """What the pages and the API may show about the person with this id."""
-        return get_public_facts(self.gazetteer, slug, self.now().now.date())
-
-    def is_listed(self, slug: str) -> bool:
-        """Whether a person may be suggested or listed as trending. False for minors and private people."""
-        return is_listed(self.gazetteer, slug, self.now().now.date())
-
-    def similar_people(self, name: str, limit: int) -> tuple[Person, ...]:
-        """The celebrities whose name starts like this one or, if there are none, is spelt similarly."""
-        suggestions = self.suggester.suggest(name, limit)
-        if ids := [suggestion.value for suggestion in suggestions if suggestion.kind == "celebrity"]:
-            return tuple(map(self.person, ids))
-        matches = map(self.gazetteer.lookup, offer_names(name, self.gazetteer, self.index, limit))
-        return tuple(people[0] for people in matches if people and self.is_listed(people[0].id))
+    def interpret_word(self, name: str) -> WordMeaning | None:
+        """Whom a name means in a search, if it is one word that stands for a longer name."""
+        return interpret_word(name, self.gazetteer, self.index) if self.guesses_words else None
 
     def person_name(self, slug: str) -> str:
         """The name of the person with this id, or the id if they are no longer in the gazetteer."""
@@ -196,65 +86,8 @@ class AppContext:
         except UnknownPerson:
             return slug
 
-    def outlet_name(self, id: str) -> str:
-        """The main name of the outlet with this id or name, or the argument if there is no such outlet."""
-        return lookup.outlet_name(id)
-
-    def site_name(self, site: str) -> str:
-        """The name of a site's outlet: from its spec, otherwise from its newest story, otherwise the site itself."""
-        if name := self.site_names.get(site):
-            return name
-        return self.cache.get_or_set(("site", site), SITE_NAME_TTL_S, lambda: self._publisher(site), allow_stale=True)
-
-    def person_query(self, person: Person) -> Node:
-        """A query for the stories that name a person."""
-        return any_of(Exact("celebrity", slug) for slug in self.gazetteer.ids(person.id))
-
-    def name_query(self, name: str, *, is_about: bool = False) -> Node:
-        """A query for the stories that name whoever is meant by this name. Raises UnknownPerson."""
-        find = find_searched_name if self.guesses_words else lookup.find_name
-        found = find(name, self.gazetteer, self.index, is_about=is_about)
-        if found is None:
-            raise self.unknown_person(name)
-        return found.query
-
-    def interpret_word(self, name: str) -> WordMeaning | None:
-        """Whom a name means in a search, if it is one word that stands for a longer name."""
-        return interpret_word(name, self.gazetteer, self.index) if self.guesses_words else None
-
-    def interpret_pair(self, name: str) -> PairMeaning | None:
-        """Whom a name means in a search, if it is two names joined by "and"."""
-        return interpret_pair(name, self.gazetteer, self.index) if self.guesses_words else None
-
-    def resolve_filters(self, filters: Filters) -> ResolvedFilters:
-        """One query for all filters, and the notes on them. Raises BadInput, UnknownPerson."""
-        return resolve_filters(
-            filters,
-            self.index,
-            lambda: self.gazetteer,
-            self.now(),
-            self.unknown_person,
-            guesses_words=self.guesses_words,
-        )
-
     def unknown_person(self, name: str) -> UnknownPerson:
         """The error for an unknown name. Its message suggests similar names."""
         similar = offer_names(name, self.gazetteer, self.index, NEAREST)
         hint = f"did you mean {' or '.join(similar)}?" if similar else "check the spelling"
         return UnknownPerson(f"No celebrity called {name[:MAX_ECHOED_CHARS]!r} is known; {hint}")
-
-    def _load_topics(self) -> CurrentTopics:
-        try:
-            (sites,) = self.index.search(Search(limit=0, deduplicated=False, facets=("site",))).facets
-            headlines = hot_clusters.recent_headlines(self.index, self.now().now, SUGGESTED_EVENTS)
-        except IndexBehind:  # names can still be suggested while the full-text index is rebuilt
-            return CurrentTopics([], [])
-        return CurrentTopics(
-            [site for site, _ in sites.counts], [(id, sanitize(headline)) for id, headline in headlines]
-        )
-
-    def _publisher(self, site: str) -> str:
-        if site in self.site_names and (stored_name := load_site_names(self.index).get(site)):
-            return sanitize(stored_name)
-        newest = self.index.search(Search(Exact("site", site), "newest", 1, deduplicated=False)).hits
-        return next((sanitize(outlet_name(hit.story)) for hit in newest), "") or site

@@ -18,7 +18,7 @@ from aggregator.index.query.nodes import (
 )
 from aggregator.index.query.unknown_names import is_full_name, match_subject
 from aggregator.people import Gazetteer
-from aggregator.search import scoring as ranking
+from aggregator.search import scoring
 from aggregator.search.meaning import Interpretation
 
 
@@ -41,7 +41,7 @@ def prefer_own_news(
         return meaning
     bonuses = [*_score_listed(ids, gazetteer), *_score_unlisted(meaning)]
     if not meaning.prefers_current:
-        bonuses += [(ranking.RECENCY_LABEL, node) for node in ranking.prefer_recent(now)]
+        bonuses += [(scoring.RECENCY_LABEL, node) for node in scoring.prefer_recent(now)]
     if meaning.subjects or not has_scores(asked):
         subject_filter = meaning.subject_filter if meaning.subjects else meaning.node
         meaning = replace(meaning, subjects=(*meaning.subjects, *ids), subject_filter=subject_filter)
@@ -61,15 +61,15 @@ def _with_scores(node: Node, scores: tuple[Node, ...]) -> Node:
 
 
 def _score_listed(ids: Sequence[str], gazetteer: Callable[[], Gazetteer]) -> Iterator[tuple[str, Node]]:
-    if len(ids) > ranking.MAX_WEIGHTED_LIST:
-        yield "whom it is about", Constant(any_of(Exact("about", id) for id in ids), ranking.SUBJECT)
+    if len(ids) > scoring.MAX_WEIGHTED_LIST:
+        yield "whom it is about", Constant(any_of(Exact("about", id) for id in ids), scoring.SUBJECT)
         return
     for person in (gazetteer().person(id) for id in ids if id in gazetteer().entries):  # a merged id has no entry
-        yield person.name, ranking.match_person(gazetteer().ids(person.id), [person.name])
+        yield person.name, scoring.match_person(gazetteer().ids(person.id), [person.name])
 
 
 def _score_unlisted(meaning: Interpretation) -> Iterator[tuple[str, Node]]:
-    for name in meaning.unlisted[: ranking.MAX_WEIGHTED_LIST]:
-        yield name, Constant(match_subject(name), ranking.SUBJECT)
+    for name in meaning.unlisted[: scoring.MAX_WEIGHTED_LIST]:
+        yield name, Constant(match_subject(name), scoring.SUBJECT)
         if name != meaning.phrase:  # which has this score already
-            yield name, ranking.prefer_headline(name)
+            yield name, scoring.prefer_headline(name)

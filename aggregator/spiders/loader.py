@@ -8,8 +8,8 @@ from scrapy.settings import BaseSettings, Settings
 from scrapy.spiderloader import SpiderLoader
 
 from aggregator.config.settings import from_environment
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.fetch.addon import ENVIRONMENT_PRIORITY
-from aggregator.pipeline.spider_modules import load_working_spiders, scan_spiders
 
 
 class OverridingSpiderLoader(SpiderLoader):
@@ -21,8 +21,8 @@ class OverridingSpiderLoader(SpiderLoader):
     def __init__(self, settings: BaseSettings) -> None:
         super().__init__(Settings({"SPIDER_MODULES": []}))
         self.spider_modules = settings.getlist("SPIDER_MODULES")
-        self._classes: dict[str, type[Spider]] = load_working_spiders(self.spider_modules)
-        self._scan = scan_spiders(self.spider_modules)
+        self._scan = scan_sites(self.spider_modules)
+        self._classes: dict[str, type[Spider]] = self._scan.spiders
         for name, modules in self._scan.repeated.items():
             places = " and ".join(modules)
             warnings.warn(f"There are several spiders with the same name {name!r}, in {places}", stacklevel=2)

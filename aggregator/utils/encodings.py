@@ -14,6 +14,7 @@ QUOTED_CHARS = 20  # on each side of the first letter that is not ASCII
 BYTE_ORDER_MARK = "\ufeff"
 LEGACY_CHARSETS = {"sloppy-windows-1252": "Windows-1252", "macroman": "Mac Roman"}  # by ftfy's names for them
 _NON_ASCII = re.compile(r"[^\x00-\x7f]")
+_STRAY_BYTES = re.compile(r"[\udc80-\udcff]+")  # as "surrogateescape" decodes them
 _WORD_SEPARATOR = re.compile(r'[\x00-\x20,;|"]')
 
 
@@ -52,9 +53,25 @@ def _guess_text(data: bytes, name: str) -> tuple[str, str]:
     import ftfy  # slow to import, and most commands read no such file
 
     try:
-        return ftfy.guess_bytes(data)
+        text, charset = ftfy.guess_bytes(data)
     except UnicodeDecodeError as error:
         raise BadInput(f"{name} begins like UTF-16, but is cut off or damaged; save it as UTF-8") from error
+    if charset in LEGACY_CHARSETS:
+        _refuse_damaged_utf8(data, name)
+    return text, charset
+
+
+def _refuse_damaged_utf8(data: bytes, name: str) -> None:
+    """Raise BadInput if at least half of a file's accents are UTF-8.
+
+    Read in a legacy charset, all of them would be garbled, and an import would store that as the outlet's edit.
+    """
+    text = data.decode(errors="surrogateescape")
+    stray_count = len(_STRAY_BYTES.findall(text))
+    intact_count = len(_NON_ASCII.findall(_STRAY_BYTES.sub("", text)))
+    if intact_count >= stray_count and (first := _STRAY_BYTES.search(text)):
+        line = 1 + text.count("\n", 0, first.start())
+        raise BadInput(f"{name}: line {line} is not UTF-8, unlike other text; correct it, and save the file as UTF-8")
 
 
 def _describe_guess(text: str, charset: str) -> str:

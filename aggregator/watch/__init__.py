@@ -1,4 +1,4 @@
-"""Watches: saved searches that send alerts by mail, webhook, feed or file."""
+"""Watches, which are saved searches, with the alerts and the reports that they send."""
 
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import (

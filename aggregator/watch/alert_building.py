@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from aggregator.digest.edition import StoryLink
+from aggregator.digest.items import StoryLink
 from aggregator.digest.sections import display_title
 from aggregator.model import Story
 from aggregator.search.ranking.summary import choose_summary

@@ -8,7 +8,7 @@ from datetime import datetime
 from hashlib import blake2b
 from typing import Any, Literal
 
-from aggregator.digest.edition import StoryLink
+from aggregator.digest.items import StoryLink
 from aggregator.digest.quotes import CreditedQuote
 from aggregator.model import from_dict
 

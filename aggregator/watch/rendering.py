@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from aggregator.channels import ChatItem, Message
 from aggregator.channels.mail import inline_css
-from aggregator.digest.edition import StoryLink
+from aggregator.digest.items import StoryLink
 from aggregator.digest.render import XML_FORBIDDEN, templates
 from aggregator.utils.printable import sanitize
 from aggregator.watch.bulletin import RETRACTION, Alert, AlertCorrection, Bulletin

@@ -2,9 +2,9 @@
 
 from datetime import date, datetime, timedelta
 
+from aggregator.digest.sending.log import DigestLog
 from aggregator.index.query.nodes import Between
 from aggregator.utils.days import Clock
-from aggregator.watch.digest_log import DigestLog
 from aggregator.watch.watch import MORNING, Watch
 
 DAY = timedelta(days=1)

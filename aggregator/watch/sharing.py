@@ -5,8 +5,7 @@ from datetime import datetime
 
 from aggregator.channels import Channel
 from aggregator.errors import UnknownWatch
-from aggregator.index import Index
-from aggregator.index import audit_log as change_log
+from aggregator.index import Index, audit_log
 from aggregator.utils.store.entries import update_entry
 from aggregator.watch.store import get_watch, list_watches, replace_feed_secret, update_watch
 from aggregator.watch.watch import Watch
@@ -41,7 +40,7 @@ def find_visible_watch(index: Index, name: str, key_name: str) -> Watch | None:
 def log_watch_change(index: Index, now: datetime, by: str, verb: str, watch: Watch, details: str = "") -> None:
     """verb: such as "Paused". The entry of a private watch is as private as the watch."""
     text = f"{verb} the watch “{watch.label}”" + (f": {details}" if details else "")
-    change_log.log_change(index, now, by, "watch", text, owner=watch.owner if watch.is_private else "")
+    audit_log.log_change(index, now, by, "watch", text, owner=watch.owner if watch.is_private else "")
 
 
 def revoke_watches(index: Index, key_name: str) -> RevokedWatches:
@@ -59,11 +58,11 @@ def revoke_watches(index: Index, key_name: str) -> RevokedWatches:
             paused.append(update_watch(index, watch.name, lambda own: replace(own, owner=former_owner, is_paused=True)))
         else:
             recipients += [(watch, to) for to in watch.parsed_channels if watch.added_by.get(to.text) == key_name]
-    for change in change_log.load_changes(index, key_name):
+    for change in audit_log.load_changes(index, key_name):
         if change.owner == key_name:
             update_entry(
                 index,
-                change_log.KIND,
+                audit_log.KIND,
                 change.id,
                 lambda entry: {**entry.value, "owner": former_owner} if entry else None,
             )

@@ -2,13 +2,9 @@
 
 import logging
 from collections.abc import Callable, Collection
-from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Literal
 
-from aggregator.channels import ChatItem, Message
-from aggregator.channels.mail_layout import add_notice
-from aggregator.config.translation import gettext, use_language
+from aggregator.digest.sending.tag_warning import TagState
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
 from aggregator.index.query.nodes import Node
@@ -18,8 +14,6 @@ from aggregator.watch.store import TAG_WAIT_KIND
 log = logging.getLogger(__name__)
 MAX_WAIT = timedelta(minutes=30)
 
-# "updated": the tags have only just been finished. "pending": they may be finished later. "incomplete": don't wait.
-TagState = Literal["current", "updated", "pending", "incomplete"]
 FinishTags = Callable[[Collection[str]], TagState]  # works for a limited time on the tags of the people with these ids
 
 
@@ -50,18 +44,3 @@ def wait_for_tags(index: Index, finish_tags: FinishTags | None, watch: str, quer
             raise TagsPending("stored stories are still being tagged with its people, so a later run sends it")
     log.warning("the message of %s may lack stories, as their tags are not finished; run `aggregator job retag`", watch)
     return "incomplete"
-
-
-def add_tag_warning(message: Message) -> Message:
-    """Return the message with the warning that it may lack stories, at the top of each of its forms."""
-    with use_language(message.language):
-        warning = gettext("Stories may be missing, because the list of people has changed recently.")
-    line = ChatItem(warning, "")
-    return replace(
-        message,
-        text=f"{warning}\n\n{message.text}",
-        html=add_notice(message.html, warning),
-        data={**message.data, "warning": warning},
-        headlines=(line, *message.headlines),
-        shorter_headlines=tuple((line, *headlines) for headlines in message.shorter_headlines),
-    )

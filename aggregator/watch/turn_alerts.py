@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from aggregator.digest.edition import StoryLink
+from aggregator.digest.items import StoryLink
 from aggregator.index.query.nodes import Between, all_of
 from aggregator.model import Story
 from aggregator.search.ranking.death_turns import scan_death_turns

@@ -8,10 +8,10 @@ from urllib.parse import quote
 from fastapi import APIRouter, Query, Response
 
 from aggregator.model import to_dict
-from aggregator.search.context import AppContext
 from aggregator.search.ranking.caveats import Caveats
 from aggregator.utils import jsonlines
 from aggregator.utils.spreadsheet import XLSX_MEDIA_TYPE, build_workbook, escape_formula, format_csv_row
+from aggregator.web.context import AppContext
 from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.requests.parameters import SearchParams, run_search
 from aggregator.web.views.schemas import StorySummary

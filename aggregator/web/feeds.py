@@ -20,10 +20,10 @@ from aggregator.index.audit_log import last_correction_time
 from aggregator.index.query.nodes import Exact, Node
 from aggregator.model import Story
 from aggregator.search import SearchRequest, SearchResult
-from aggregator.search.context import AppContext
 from aggregator.utils.printable import sanitize
 from aggregator.utils.templates import safe_url
 from aggregator.web.api.responses import error_responses
+from aggregator.web.context import AppContext
 from aggregator.web.requests.dependencies import CurrentContext, Slug, ThreadId
 from aggregator.web.requests.forwarded import public_url
 from aggregator.web.requests.parameters import SearchParams, run_search

@@ -17,9 +17,9 @@ from threading import Event, Lock, Thread
 from cachetools import FIFOCache
 
 from aggregator.errors import AggregatorError
-from aggregator.search.context import AppContext
-from aggregator.search.result_cache import CacheUse
+from aggregator.web.context import AppContext
 from aggregator.web.reloading import ContextReloader
+from aggregator.web.result_cache import CacheUse
 
 log = logging.getLogger(__name__)
 

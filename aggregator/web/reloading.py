@@ -10,8 +10,8 @@ from pathlib import Path
 from aggregator.errors import BadGazetteer, BadInput
 from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.changes import record
-from aggregator.search.context import AppContext
-from aggregator.search.result_cache import ResultCache
+from aggregator.web.context import AppContext
+from aggregator.web.result_cache import ResultCache
 from aggregator.web.visitors import VisitorContext
 
 log = logging.getLogger(__name__)
@@ -68,7 +68,7 @@ class ContextReloader:
             except (BadGazetteer, BadInput) as error:
                 log.warning("could not reload the gazetteer; using the previous one: %s", error)
             else:
-                self._context = replace(self._context, gazetteer=gazetteer, cache=ResultCache())
+                self._context = replace(self._context, given_gazetteer=gazetteer, cache=ResultCache())
                 self._visitors = VisitorContext(self._context)
                 gc.collect()  # the previous context has reference cycles, and a server seldom collects old objects
             self._loaded_stamps = stamps

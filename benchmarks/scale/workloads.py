@@ -27,12 +27,12 @@ from aggregator.index import Index, Search, open_index
 from aggregator.index.query.nodes import Between
 from aggregator.operations.backup import create_backup
 from aggregator.search import Searcher, SearchRequest, lookup
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.store import remove_watch
 from aggregator.web.app import create_app
+from aggregator.web.context import AppContext
 from aggregator.web.server import create_server, listen
 from benchmarks.corpus import SITES, Query, make_page_record, misspell, person_id, time_of
 from benchmarks.scale.news import LIVE_DAYS, YearCorpus, next_number

@@ -15,7 +15,7 @@ from aggregator.index.query.nodes import ExactField
 from aggregator.model import Attribution, Evidence
 from aggregator.people import load
 from aggregator.python_api.news import NewsIndex
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.requests import api_keys
 from aggregator.web.requests.parameters import FilterParams
 from docs.reference import commands

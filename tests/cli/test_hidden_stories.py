@@ -11,14 +11,15 @@ import pytest
 import aggregator
 from aggregator.config import Config
 from aggregator.digest.formats import FILE_FORMATS
+from aggregator.digest.service import DigestService
 from aggregator.index import Index, open_configured_index
 from aggregator.model import Evidence, Mention, Story
 from aggregator.python_api.mcp_server import AssistantTools
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches
-from aggregator.watch.digests import DigestService
 from aggregator.watch.feed import current_feed_path
 from tests.support.cli import CliRunner
+from tests.support.digest_series import build_message, for_watch
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.watches import NEXT_MORNING, make_outlet_story
@@ -129,7 +130,7 @@ def read_python_and_mcp() -> Outputs:
 def read_mails_and_files(index: Index) -> Outputs:
     digests = DigestService(index, Config.load(), NEXT_MORNING)
     for name, watch in (("mail", None), ("mail of a watch", WATCH)):
-        message = digests.message(digests.get_digest(NOON.date(), watch).edition, with_picture=False)
+        message = build_message(digests, for_watch(digests, watch).get_digest(NOON.date()).edition)
         yield name, (message.subject, message.text, message.html, message.data, message.headlines)
     for path in digests.config.digest_dir.glob("*.html"):
         yield path.name, path.read_text("utf-8")

@@ -10,8 +10,8 @@ import pytest
 
 from aggregator import __version__
 from aggregator.cli import main
-from aggregator.cli.stories import search
 from aggregator.errors import BadInput
+from aggregator.search import Searcher
 from tests.support.cli import MODULE_COMMAND, CliRunner, run_in_subprocess
 from tests.support.waiting import WAIT_LIMIT_S
 
@@ -93,7 +93,7 @@ def test_an_unexpected_error_prints_a_traceback_only_in_debug_mode(
     def raise_unexpected_error(*_: object, **__: object) -> None:
         raise ZeroDivisionError("\x1b[31mno")
 
-    monkeypatch.setattr(search, "Searcher", raise_unexpected_error)
+    monkeypatch.setattr(Searcher, "find", raise_unexpected_error)
     result = run("search", "x")
     assert result.returncode == 1
     assert result.stderr == (
@@ -109,7 +109,7 @@ def test_a_permission_error_names_the_file(run: CliRunner, monkeypatch: pytest.M
     def raise_permission_error(*_: object, **__: object) -> None:
         raise PermissionError(errno.EACCES, "Permission denied", "/var/gossip/index")
 
-    monkeypatch.setattr(search, "Searcher", raise_permission_error)
+    monkeypatch.setattr(Searcher, "find", raise_permission_error)
     result = run("search", "x")
     message = "aggregator: '/var/gossip/index': Permission denied; check the path and its permissions\n"
     assert result.returncode == 1

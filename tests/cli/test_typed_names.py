@@ -15,10 +15,10 @@ from aggregator.model import Correction, TaggedPerson
 from aggregator.people import load
 from aggregator.people.gazetteer import loading
 from aggregator.search import namesakes
-from aggregator.search.context import AppContext
 from aggregator.search.suggest import Suggester
 from aggregator.search.typed_names import spell_out_tag, split_pair
 from aggregator.watch.queries import parse_watch_query
+from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import SearchParams, run_search
 from aggregator.web.views.followed import search_key
 from tests.support.backends import BACKENDS, temporary_index

@@ -13,7 +13,7 @@ from aggregator.config import Config
 from aggregator.config.settings import DEFAULT_WEB_NAME, LOCALE_DIR, list_digest_languages
 from aggregator.config.translation import gettext, ngettext, use_language
 from aggregator.digest.changes import CHANGE_KINDS
-from aggregator.digest.edition import UPDATE_HEADINGS
+from aggregator.digest.items import UPDATE_HEADINGS
 from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.digest.render import DEFAULT_NAME
 from aggregator.errors import BadSetting

@@ -17,7 +17,7 @@ from aggregator.crawl.launch import (
     site_names,
 )
 from aggregator.errors import BadSetting, UnknownSite
-from aggregator.pipeline.run import Run
+from aggregator.runs import ProjectRun
 from tests.support.forbidden_targets import FORBIDDEN_PORT
 
 CLOSED = "intouch"  # an outlet that ended in 2025
@@ -50,7 +50,7 @@ def test_an_interval_for_an_unknown_site_is_rejected(config: Config) -> None:
 
 def test_several_sites_cannot_export_to_the_same_file(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(settings, "FEEDS", {"stories.jsonl": {"format": "jsonl"}}, raising=False)
-    with Run(config) as run, pytest.raises(BadSetting, match=r"2 sites would write to 'stories.jsonl' at once"):
+    with ProjectRun(config) as run, pytest.raises(BadSetting, match=r"2 sites would write to 'stories.jsonl' at once"):
         crawl(run, ("tmz", "variety"))
 
 

@@ -5,6 +5,9 @@ import pytest
 from aggregator.index import open_index
 from tests.support.backends import temporary_index
 from tests.support.clients import Agency
+from tests.watch.conftest import config, hook, mailbox, subscriber
+
+__all__ = ["config", "hook", "mailbox", "subscriber"]  # imported fixtures
 
 
 @pytest.fixture

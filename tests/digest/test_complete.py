@@ -16,7 +16,7 @@ from aggregator.channels.chat import chat_payloads
 from aggregator.digest import StoredDigest, render
 from aggregator.digest.clip_parts import list_shorter
 from aggregator.digest.formats import FILE_FORMATS
-from aggregator.digest.sending import messages as digest_messages
+from aggregator.digest.sending import messages
 from aggregator.model import Notice
 from aggregator.people.gazetteer.notation import slug
 from tests.support.clients import (
@@ -165,7 +165,7 @@ def test_the_stories_beyond_twelve_lines_are_counted_and_linked(agency):
 
 def test_more_lines_are_printed_for_a_raised_setting_and_for_several_days(agency):
     agency.add(*make_many(40))
-    assert count_lines(render(agency.service.export(FRIDAY - DAY, FRIDAY, watch=agency.watch), "markdown")) == 24
+    assert count_lines(render(agency.service.export(FRIDAY - DAY, FRIDAY), "markdown")) == 24
     agency.settings["digest_events"] = 20
     assert count_lines(agency.read()) == 20
 
@@ -348,13 +348,13 @@ def test_a_mail_that_would_be_cut_off_has_fewer_lines_and_counts_the_rest(agency
     stories = make_many(20)
     agency.add(*stories)
     full_size = len(quopri.encodestring(agency.message().html.encode()))
-    monkeypatch.setattr(digest_messages, "MAX_HTML_BYTES", full_size - 1)
+    monkeypatch.setattr(messages, "MAX_HTML_BYTES", full_size - 1)
     message = agency.message()
     assert sum(story.url in message.html for story in stories) == 14
     assert "6 more stories." in message.html
     assert "6 more stories." in message.text
     assert "This mail is long" not in message.html
-    monkeypatch.setattr(digest_messages, "MAX_HTML_BYTES", 100)
+    monkeypatch.setattr(messages, "MAX_HTML_BYTES", 100)
     assert "11 more stories." in agency.message().html
     assert "This mail is long" in agency.message().html
 

@@ -8,14 +8,14 @@ import pytest
 from aggregator.config import Config
 from aggregator.digest import Edition, render
 from aggregator.digest.corrections import correct_edition
+from aggregator.digest.daily_files import write_html
 from aggregator.digest.editing import shorten_event
+from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections.corrector import Corrector
-from aggregator.operations.jobs.digests import write_html
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
-from aggregator.watch.digests import DigestService
 from tests.support.digests import compose_digest
 from tests.support.durations import DAY, HOUR
 from tests.support.newsroom import NOON, ODALYS, PEOPLE

@@ -10,7 +10,7 @@ from aggregator.digest import Edition, compose, gather, render
 from aggregator.digest.selection import Backlog
 from aggregator.index import Index
 from aggregator.model import Evidence
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER, MILO, ZORA
 from tests.support.stories import day, make_story

@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.digest import CreditedQuote, Edition, render
-from aggregator.digest.edition import ItemUpdate
 from aggregator.digest.files import find_linked_urls, read_file
+from aggregator.digest.items import ItemUpdate
 from aggregator.digest.quotes import CreditedSummary
 from aggregator.digest.redaction import redact_edition
 from aggregator.digest.table import COLUMNS

@@ -7,13 +7,13 @@ import pytest
 
 from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest import DigestStore, Edition, render
-from aggregator.digest.composing import compose_day
 from aggregator.digest.events import MAX_EVENTS, MAX_WATCHED_PER_PERSON
 from aggregator.index import Index
 from aggregator.index.query.nodes import Everything, Exact, Node, Not, Words, any_of
 from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.model import Story
 from aggregator.search.ranking.reader import ReaderProfile
+from tests.support.digest_series import compose_day
 from tests.support.digests import UTC_CLOCK
 from tests.support.headlines import make_tagged_story
 

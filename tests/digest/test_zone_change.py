@@ -7,9 +7,9 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.digest import DigestStore
-from aggregator.digest.composing import compose_day
 from aggregator.index import Index
 from aggregator.utils.days import Clock
+from tests.support.digest_series import compose_day
 from tests.support.digests import DAY
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS

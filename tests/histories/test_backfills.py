@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.crawl.pages.refetching import find_pages_to_refetch
-from aggregator.pipeline.run import Run
+from aggregator.runs import ProjectRun
 from tests.support.backfilled_pages import backfill_outlet
 from tests.support.changing_outlet import ChangingOutlet
 from tests.support.history import START, open_history
@@ -143,7 +143,7 @@ def test_refetch_days_leaves_history_out_and_says_so(history, outlet, caplog):
     outlet.publish_earlier(20)
     recent = outlet.publish_earlier(1)
     backfill(history)
-    with Run(history.config) as run:
+    with ProjectRun(history.config) as run:
         records = find_pages_to_refetch(run, "quay", 1)
     assert [record.published for record in records.values()] == [recent.published]
     assert "leaves out 1 story of history" in caplog.text

@@ -15,7 +15,7 @@ from aggregator.operations.backup.creating import create_backup
 from aggregator.operations.backup.restoring import find_latest_backup, restore, verify_backup
 from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.reprocess.replay import replay
+from aggregator.runs import replay
 from tests.support import inline_crawl
 from tests.support.backends import temporary_server_index
 from tests.support.backups import make_config_in

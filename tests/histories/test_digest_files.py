@@ -52,9 +52,9 @@ def forget(service, story):
 
 
 def test_an_update_of_the_digest_leaves_an_edited_file_alone(service):
-    path = write(service, service.get_digest(FRIDAY, None).edition, "markdown")
+    path = write(service, service.get_digest(FRIDAY).edition, "markdown")
     add_denial(service)
-    assert service.get_digest(FRIDAY, None).edition.events[0].updates
+    assert service.get_digest(FRIDAY).edition.events[0].updates
     assert NOTE in path.read_text(encoding="utf-8")
 
 
@@ -69,18 +69,18 @@ def test_a_removal_reaches_a_headline_that_the_stored_digest_no_longer_has(servi
     arrest = make_report("pier", ARREST, NIGHT)
     store_as_event(service.index, arrest)
     service.index.refresh()
-    path = write(service, service.get_digest(FRIDAY, None).edition, "html")
+    path = write(service, service.get_digest(FRIDAY).edition, "html")
     assert ARREST in path.read_text(encoding="utf-8")
 
     later = replace(service, now=service.now + 3 * DAY)
-    assert not later.get_digest(FRIDAY, None, force=True).edition.since_midnight
+    assert not later.get_digest(FRIDAY, force=True).edition.since_midnight
     remove(later, arrest)
     assert ARREST not in path.read_text(encoding="utf-8")
     assert CLAIM in path.read_text(encoding="utf-8")
 
 
 def test_the_takedown_of_another_story_leaves_an_edited_file_alone(service):
-    path = write(service, service.get_digest(FRIDAY, None).edition, "markdown")
+    path = write(service, service.get_digest(FRIDAY).edition, "markdown")
     forget(service, make_report("pier", ARREST, NIGHT))
     assert NOTE in path.read_text(encoding="utf-8")
 
@@ -89,7 +89,7 @@ def test_the_takedown_of_another_story_leaves_an_edited_file_alone(service):
 @pytest.mark.parametrize("path", ["news", "news?id=1&copy=2", "zoë's-(new)-ferry", "caf%C3%A9/a,b;c"])
 @pytest.mark.slow
 def test_the_links_of_every_format_are_recognised(service, form, path):
-    edition = service.get_digest(FRIDAY, None).edition
+    edition = service.get_digest(FRIDAY).edition
     url = f"https://www.quay.example/{path}"
     event = replace(edition.events[0], lead=replace(edition.events[0].lead, url=url))
     file = write(service, replace(edition, events=(event,), sections=()), form)

@@ -6,6 +6,8 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import file_name
+from aggregator.digest.edits import KIND as DRAFT_KIND
+from aggregator.digest.edits import update_edits
 from aggregator.digest.file_sources import SOURCES_FOLDER
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.errors import BadInput
@@ -33,9 +35,9 @@ def service(index, tmp_path):
 
 
 def write(service, form="markdown"):
-    digest, _ = service.load_uncorrected(NOON.date(), None)
+    digest, _ = service.load_uncorrected(NOON.date())
     path = service.config.digest_dir / file_name(digest.edition, form)
-    service.write_file(path, digest.edition, form, None)
+    service.write_file(path, digest.edition, form)
     return path
 
 
@@ -105,3 +107,38 @@ def test_a_takedown_names_the_copy_until_the_story_is_out_of_it(service, has_lin
     forget(service, KITCHEN)
     files = (file for file in service.config.digest_dir.rglob("*") if file.is_file())
     assert not any(KITCHEN.title in file.read_text(encoding="utf-8") for file in files)
+
+
+@pytest.mark.parametrize("form", FILE_FORMATS)
+def test_a_takedown_cleans_an_edited_file_and_names_the_copy_with_the_edits(service, form):
+    path = write(service, form)
+    edited = edit(path)
+    for _ in range(2):
+        with pytest.raises(BadInput, match=r"\.edited\."):
+            forget(service, KITCHEN)
+    (copy,) = list_copies(service)
+    assert copy.read_bytes() == edited
+    assert KITCHEN.title not in path.read_text(encoding="utf-8")
+
+    copy.unlink()
+    forget(service, KITCHEN)
+    files = (file for file in service.config.digest_dir.rglob("*") if file.is_file())
+    assert not any(KITCHEN.title in file.read_text(encoding="utf-8") for file in files)
+
+
+def test_writing_a_digest_again_keeps_only_an_edited_file(service, caplog):
+    write(service)
+    edited = edit(write(service))
+    write(service)
+    write(service)
+    (copy,) = list_copies(service)
+    assert copy.read_bytes() == edited
+    assert copy.name in caplog.text
+
+
+def test_a_takedown_deletes_the_editors_note_on_its_story_and_no_other(service):
+    for story in (FERRY, KITCHEN):
+        update_edits(service.index, NOON.date(), lambda edits, id=story.id: edits.with_note(id, "We hear the same."))
+    forget(service, KITCHEN)
+    (draft,) = service.index.list_entries(DRAFT_KIND)
+    assert list(draft.value["notes"]) == [FERRY.id]

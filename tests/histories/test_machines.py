@@ -8,7 +8,7 @@ import pytest
 
 from aggregator.digest import memory
 from aggregator.operations.health.stale import list_gaps
-from aggregator.operations.jobs.digests import write_and_send
+from aggregator.operations.jobs import maintenance
 from aggregator.watch import Watch, add_watch, list_watches
 from aggregator.watch.skipping import skip_news
 from aggregator.watch.store import pause_watch
@@ -29,7 +29,7 @@ def history(tmp_path, small_gazetteer, long_digests):
 def send_digests(history, machine):
     """Returns the posts of each digest that was ever sent."""
     config = history.config.model_copy(update={"digest_dir": history.folder / machine})
-    write_and_send(history.index, config, datetime.now(UTC))
+    maintenance.digest(history.index, config, datetime.now(UTC))
     digests = [json.loads(line)["digest"] for line in (history.folder / "digest.jsonl").read_text().splitlines()]
     events = ((*digest["events"], *digest["also"]) for digest in digests)
     return [[history.outlet.find_post(event.get("lead", event)["title"]) for event in day] for day in events]
@@ -145,7 +145,8 @@ def test_the_days_that_files_and_channels_skip_after_a_pause_are_named_once(hist
 
 @pytest.mark.slow
 def test_days_without_news_are_not_named_as_skipped(history, caplog, monkeypatch):
-    monkeypatch.setattr("aggregator.watch.digests.MAX_BACKLOG", timedelta(days=1))
+    for module in ("receivers", "delivery"):
+        monkeypatch.setattr(f"aggregator.digest.{module}.MAX_BACKLOG", timedelta(days=1))
     for has_news in (True, False, False, False, True):
         if has_news:
             history.outlet.publish()

@@ -15,8 +15,8 @@ from threading import Lock
 
 import pytest
 
+from aggregator.digest.service import DigestService
 from aggregator.watch.checks import check_watches
-from aggregator.watch.digests import DigestService
 from tests.support import inline_crawl
 from tests.support.backends import temporary_server_index
 from tests.support.changing_outlet import ChangingOutlet
@@ -96,7 +96,7 @@ def crawl_after_changes(folder, server=None):
         renamed = outlet.publish("Barnaby Thorne")
         history.crawl(20)
         history.wait(19 * 60)
-        DigestService(history.index, history.config, datetime.now(UTC)).get_digest(copied.published.date(), None)
+        DigestService(history.index, history.config, datetime.now(UTC)).get_digest(copied.published.date())
         outlet.is_blocking = False
         outlet.rename(renamed, redirects=False)
         outlet.publish("Ines Calloway")
@@ -116,7 +116,7 @@ def send_alerts(history, index):
 def compose_digest(history, index):
     """Returns the posts that today's digest shows, which must not be yesterday's."""
     now = datetime.now(UTC)
-    edition = DigestService(index, history.config, now).get_digest(now.date(), None).edition
+    edition = DigestService(index, history.config, now).get_digest(now.date()).edition
     titles = [event.lead.title for event in edition.events] + [brief.title for brief in edition.also]
     posts = [*map(history.outlet.find_post, titles)]
     assert posts in ([], history.outlet.posts[2:]), f"the digest repeats news: {titles}"

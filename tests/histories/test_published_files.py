@@ -2,7 +2,7 @@
 
 import shutil
 import sys
-from contextlib import closing
+from contextlib import closing, nullcontext
 from dataclasses import replace
 from functools import partial
 from unittest.mock import patch
@@ -26,6 +26,7 @@ from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
 from aggregator.watch.store import get_watch, update_watch
 from tests.support.backends import temporary_index
+from tests.support.digest_series import for_watch
 from tests.support.durations import DAY, HOUR
 from tests.support.newsroom import NOON
 from tests.support.overnight import make_report
@@ -64,16 +65,16 @@ class Desk:
 
     def write(self, day, form="markdown", *, for_client=False, name="", again=False):
         watch = get_watch(self.index, "client") if for_client else None
-        digest, _ = self.service.load_uncorrected(day, watch, force=again)
+        digest, _ = for_watch(self.service, watch).load_uncorrected(day, force=again)
         path = self.config.digest_dir / (name or file_name(digest.edition, form))
-        self.service.write_file(path, digest.edition, form, watch)
+        for_watch(self.service, watch).write_file(path, digest.edition, form)
         return path
 
     def print_for_client(self, query):
         """Change the query, and return its digest without storing it, as `--out -` does."""
         self.change_watch(query=query)
         watch = get_watch(self.index, "client")
-        edition = self.service.export(FRIDAY, FRIDAY, watch=watch)
+        edition = for_watch(self.service, watch).export(FRIDAY, FRIDAY)
         return render(replace(edition, first_day=None, is_export=False), "markdown")
 
     def set_language(self, language):
@@ -134,8 +135,8 @@ def test_a_removal_reaches_a_digest_of_today(desk, remove, name):
 def test_a_digest_of_today_changes_nothing_for_tomorrow(desk):
     desk.write(SATURDAY)
     tomorrow = replace(desk.service, now=NEXT_MORNING + DAY)
-    assert not tomorrow.record(None).ids(SATURDAY)
-    _, was_stored = tomorrow.load_digest(SATURDAY, None)
+    assert not tomorrow.record.ids(SATURDAY)
+    _, was_stored = tomorrow.load_uncorrected(SATURDAY)
     assert not was_stored
 
 
@@ -185,7 +186,7 @@ def test_a_file_keeps_its_language_and_its_title_in_a_takedown(desk, form, langu
 
 def test_the_first_file_of_a_client_settles_the_length_of_the_others(desk):
     short = replace(desk.service, config=desk.config.model_copy(update={"digest_events": 1}))
-    short.get_digest(FRIDAY, get_watch(desk.index, "client"))
+    for_watch(short, get_watch(desk.index, "client")).get_digest(FRIDAY)
     assert len(sites_in(desk.write(FRIDAY, for_client=True))) == 1
     assert len(sites_in(desk.write(FRIDAY, for_client=True, again=True))) == 2
 
@@ -226,13 +227,14 @@ def test_an_edited_file_is_rewritten_only_if_it_has_the_story(desk):
     path.write_text(edited, encoding="utf-8")
     desk.forget("dock")
     assert path.read_text(encoding="utf-8") == edited
-    desk.forget("pier")
+    with pytest.raises(BadInput, match=r"\.edited\.md"):
+        desk.forget("pier")
     assert sites_in(path) == {"quay", "mole"}
 
 
 def test_a_takedown_reaches_a_subfolder_with_digests_of_its_own_and_a_linked_file(desk, tmp_path):
     in_subfolder = desk.config.model_copy(update={"digest_dir": desk.config.digest_dir / "site"})
-    replace(desk.service, config=in_subfolder).get_digest(FRIDAY, None)
+    replace(desk.service, config=in_subfolder).get_digest(FRIDAY)
     target = tmp_path / "public.md"
     (desk.config.digest_dir / "linked.md").symlink_to(target)
     desk.write(FRIDAY, name="linked.md")
@@ -321,7 +323,8 @@ def test_a_file_never_gains_the_news_of_a_wider_query(desk, is_old):
     path.write_text(desk.print_for_client("kitchen OR jury"), encoding="utf-8")
     if is_old:
         desk.lose_sources()
-    desk.forget("pier")
+    with nullcontext() if is_old else pytest.raises(BadInput, match=r"\.edited\.md"):
+        desk.forget("pier")
     assert sites_in(path) == {"dock"}
     desk.hide("dock")
     assert sites_in(path) == set()
@@ -381,9 +384,9 @@ def test_a_restored_file_is_still_traced_by_its_record(desk, tmp_path):
 
 def test_a_file_of_several_days_is_named_if_its_stored_digest_has_lost_an_event(desk):
     watch = get_watch(desk.index, "client")
-    edition = desk.service.export(FRIDAY - DAY, FRIDAY, save=True, watch=watch)
+    edition = for_watch(desk.service, watch).export(FRIDAY - DAY, FRIDAY, save=True)
     path = desk.config.digest_dir / file_name(edition, "markdown")
-    desk.service.write_file(path, edition, "markdown", watch)
+    for_watch(desk.service, watch).write_file(path, edition, "markdown")
     desk.lose_sources()
     quay_only = tuple(event for event in edition.events if event.id == STORIES["quay"].id)
     store = DigestStore(desk.config.digest_dir, "UTC", (), (watch.name, watch.query))

@@ -12,8 +12,8 @@ from aggregator.index.takedowns import Takedown, lift_takedown
 from aggregator.operations.importing.importer import import_files
 from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.takedowns.target import unblock_pages
+from aggregator.runs import replay
 from aggregator.utils.url_paths import page_slug
 from aggregator.utils.urls import canonical
 from tests.support import inline_crawl

@@ -6,19 +6,20 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
+from aggregator.digest.daily_files import write_html
 from aggregator.digest.render import file_name, render
+from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.retag_queue import RetagTask, add_task
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections.corrector import Action, Corrector
-from aggregator.operations.jobs.digests import write_html
 from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
 from aggregator.watch import feed
-from aggregator.watch.digests import DigestService
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import get_feed_secret
+from tests.support.digest_series import for_watch
 from tests.support.durations import DAY, HOUR
 from tests.support.lawsuit_story import LAWSUIT, load_story
 from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN, make_full_story
@@ -61,16 +62,16 @@ def test_a_stored_digest_and_its_file_lose_a_hidden_story_until_it_is_shown_agai
     assert LAWSUIT.title in before
     corrector.correct("hide", LAWSUIT.id)
     assert LAWSUIT.title not in path.read_text(encoding="utf-8")
-    assert LAWSUIT.title not in render(digests.get_digest(NOON.date(), None).edition, "json")
+    assert LAWSUIT.title not in render(digests.get_digest(NOON.date()).edition, "json")
     corrector.correct("show", LAWSUIT.id)
     assert path.read_text(encoding="utf-8") == before
 
 
 def test_a_stored_digest_loses_a_removed_label_and_name(corrector: Corrector, digests: DigestService) -> None:
-    assert "owes rent" in render(digests.get_digest(NOON.date(), None).edition, "json")
+    assert "owes rent" in render(digests.get_digest(NOON.date()).edition, "json")
     corrector.correct("remove-label", LAWSUIT.id)
     corrector.correct("remove-person", LAWSUIT.id, ODALYS.id)
-    edition = digests.get_digest(NOON.date(), None).edition
+    edition = digests.get_digest(NOON.date()).edition
     assert "owes rent" not in render(edition, "json")
     assert {event.lead.id: event.people for event in edition.events} == {LAWSUIT.id: (), FERRY.id: (ODALYS.name,)}
     assert [(section.total, [entry.id for entry in section.entries]) for section in edition.sections] == [
@@ -82,7 +83,7 @@ def test_a_takedown_does_not_bring_a_hidden_story_back(corrector: Corrector, dig
     write_html(digests, NOON.date())
     corrector.correct("hide", LAWSUIT.id)
     take_down(corrector.config, corrector.index, Takedown(FERRY.canonical_url, False, NOON, "root"))
-    path = corrector.config.digest_dir / file_name(digests.get_digest(NOON.date(), None).edition, "html")
+    path = corrector.config.digest_dir / file_name(digests.get_digest(NOON.date()).edition, "html")
     assert LAWSUIT.title not in path.read_text(encoding="utf-8")
 
 
@@ -114,10 +115,10 @@ def test_the_stored_digest_of_a_watch_loses_a_story_that_no_longer_matches(
     corrector: Corrector, digests: DigestService, subscriber: Subscriber
 ) -> None:
     watch = subscriber.watch(query=f"about:{ODALYS.id}", pace="digest")
-    assert LAWSUIT.title in render(digests.get_digest(NOON.date(), watch).edition, "text")
+    assert LAWSUIT.title in render(for_watch(digests, watch).get_digest(NOON.date()).edition, "text")
     corrector.correct("remove-person", LAWSUIT.id, ODALYS.id)
     corrector.index.refresh()
-    assert LAWSUIT.title not in render(digests.get_digest(NOON.date(), watch).edition, "text")
+    assert LAWSUIT.title not in render(for_watch(digests, watch).get_digest(NOON.date()).edition, "text")
 
 
 def test_the_feed_of_a_watch_loses_a_story_that_no_longer_matches(corrector: Corrector, subscriber: Subscriber) -> None:

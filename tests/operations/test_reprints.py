@@ -51,7 +51,6 @@ def test_a_later_reprint_is_corrected_until_that_is_undone(corrector, index, act
 @pytest.mark.parametrize(
     "reprint",
     [
-        replace(REPRINT, title="Odalys Merrowick in hospital after fall"),
         with_sentence("Her agent later denied the report."),
         with_sentence("She is not in hospital, her brother said."),
         with_sentence("Correction: the theatre is open."),
@@ -59,11 +58,19 @@ def test_a_later_reprint_is_corrected_until_that_is_undone(corrector, index, act
         replace(REPRINT, notices=(Notice("retraction", "We have retracted this story."),)),
     ],
 )
-def test_a_reprint_with_another_headline_a_denial_or_a_correction_is_not_hidden(corrector, index, reprint):
+def test_a_reprint_with_a_denial_or_a_correction_is_not_hidden(corrector, index, reprint):
     corrector.correct("hide", ORIGINAL.id)
     (stored,) = put_and_group(index, [reprint])
     assert not stored.is_hidden
     assert find_stand_ins(index, Exact("site", reprint.site)) == (reprint.id,)
+
+
+@pytest.mark.parametrize("title", ["Odalys Merrowick in hospital after fall", "Odalys Merrowick won't leave hospital"])
+def test_another_headline_alone_does_not_bring_a_hidden_text_back_into_searches(corrector, index, title):
+    corrector.correct("hide", ORIGINAL.id)
+    (stored,) = put_and_group(index, [replace(REPRINT, title=title)])
+    assert not stored.is_hidden
+    assert not find_stand_ins(index, Exact("site", stored.site))
 
 
 def test_an_excerpt_of_a_hidden_story_stays_out_of_searches(corrector, index):

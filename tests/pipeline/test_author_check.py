@@ -36,7 +36,7 @@ def process(monkeypatch):
         for page in pages:
             archive[page.fetched] = page
             index = Mock(get=Mock(return_value=[stored]))
-            checker = EditChecker(index, Mock(read=AsyncMock(side_effect=read)), Path())
+            checker = EditChecker(index, Mock(read=AsyncMock(side_effect=read)), Path(), Mock())
             stored = merge_story(stored, asyncio.run(checker.check(replace(Item.of(page), story=read(page)))))
         return stored
 

@@ -14,7 +14,7 @@ from aggregator.pipeline.archive import quarantine, runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.archive.runs import DONE
 from aggregator.pipeline.backfill_pages import find_outcome, needs_fetch
-from aggregator.pipeline.reprocess.replay import replay
+from aggregator.runs import replay
 from tests.support.archive_runs import write_past_run
 from tests.support.archived_pages import FETCHED, list_stored_stories, make_archived_page, make_replay_config
 from tests.support.backfilled_pages import (

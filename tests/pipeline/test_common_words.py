@@ -11,7 +11,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.operations.importing.importer import import_files
-from aggregator.pipeline.run import Run
+from aggregator.runs import ProjectRun
 from aggregator.search import common_words
 from aggregator.search.common_words import find_corrections
 from tests.support.stories import make_story
@@ -39,7 +39,7 @@ def test_a_run_updates_the_list_unless_it_is_interrupted(
 ) -> None:
     locations = {"index": f"embedded:{tmp_path / 'index'}", "archive_dir": tmp_path / "archive"}
     config = Config.load().model_copy(update=locations)
-    with Run(config) as run:
+    with ProjectRun(config) as run:
         run.index.put([replace(make_story("a", "A regatta"), published=datetime.now(UTC) - timedelta(days=1))])
         run.is_interrupted = is_interrupted
     with closing(open_index(config.index)) as index:

@@ -70,7 +70,7 @@ class Scenario:
         self, pages: list[Page], extract: Callable[[str], str] = str, pipeline: Callable[[str], str] = str
     ) -> Story:
         reader = FakeReader(extract)
-        checker = EditChecker(self.index, reader, self.archive)
+        checker = EditChecker(self.index, reader, self.archive, lambda story, topics: None)
 
         async def process(page: Page) -> None:
             extracted = await reader.read(page)
@@ -233,7 +233,7 @@ def test_replaying_an_older_page_does_not_undo_an_edit_whose_page_is_gone(scenar
 
 def test_a_story_that_is_taken_to_be_new_is_not_looked_up_and_keeps_its_turn(tmp_path: Path) -> None:
     index = Mock(**{"get.return_value": [None]})
-    checker = EditChecker(index, FakeReader(str), tmp_path)
+    checker = EditChecker(index, FakeReader(str), tmp_path, lambda story, topics: None)
     order = []
 
     async def check(id: str, assume_new: bool) -> None:

@@ -91,7 +91,7 @@ class History:
 
     def _index(self, page):
         item = replace(Item.of(page), story=self.pipeline.read(page).story)
-        checked = asyncio.run(EditChecker(self, self, self.archive).check(item))
+        checked = asyncio.run(EditChecker(self, self, self.archive, lambda story, topics: None).check(item))
         if not has_fetch(checked, item.read):
             checked = replace(checked, fetches=(*checked.fetches, item.to_fetch()))
         self.story = merge_story(self.story, checked)

@@ -15,7 +15,7 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, TakedownCache, save_takedown
-from aggregator.operations.importing import importer as imports
+from aggregator.operations.importing import importer
 from aggregator.operations.importing.workers import RECORDS_WITHOUT_WORKERS, ImportWorkers
 from settings import READ_STAGES
 from tests.support.project import LONG_AGO, Project
@@ -115,9 +115,9 @@ def test_the_records_before_the_damage_in_a_file_are_passed_on() -> None:
 def test_a_takedown_stops_a_record_that_was_read_ahead(
     index: Index, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(imports, "BATCH_SIZE", 1)
+    monkeypatch.setattr(importer, "BATCH_SIZE", 1)
     monkeypatch.setattr(TakedownCache, "is_stale", True)
-    steps = imports.import_files(index, Config.load(), [write_records(tmp_path, 2)], use_workers=True)
+    steps = importer.import_files(index, Config.load(), [write_records(tmp_path, 2)], use_workers=True)
     assert next(steps).stories == 1
     save_takedown(index, Takedown(url_of(2), False, datetime.now(UTC), "editor"))
     (error,) = [step.error for step in steps if step.error]

@@ -21,7 +21,7 @@ from aggregator.index import Index
 from aggregator.index.query.nodes import Everything
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import Claim, Evidence, Story
-from aggregator.operations.importing import importer as imports
+from aggregator.operations.importing import importer
 from aggregator.operations.importing.values import MAX_LIST_CHARS, _parse_list, parse_authors, parse_language
 from aggregator.pipeline import exports
 from aggregator.utils.opendocument import MIME_TYPE
@@ -36,7 +36,7 @@ def import_file(index: Index, small_gazetteer: None) -> Importer:
     """A function that imports a file without invalid records, and returns the stories sorted by title."""
 
     def run(path: Path) -> list[Story]:
-        steps = list(imports.import_files(index, Config.load(), [path]))
+        steps = list(importer.import_files(index, Config.load(), [path]))
         stories = sorted(index.scan(Everything()), key=lambda story: story.title)
         assert [step.error for step in steps if step.error] == []
         assert sum(step.stories for step in steps) == len(stories)
@@ -65,7 +65,7 @@ def test_importing_an_export_keeps_the_extra_text_and_drops_the_claim() -> None:
         evidence=Evidence("on_record", "A sentence that is not in the text."),
     )
     for fields in (exports.story_to_dict(original), exports.story_to_cells(original)):
-        story = imports.parse_story(fields, "", NOON)
+        story = importer.parse_story(fields, "", NOON)
         assert story.extra_text == original.extra_text
         assert story.main_claim is None
         assert story.evidence is None
@@ -134,7 +134,7 @@ def test_links_in_an_opendocument_spreadsheet_are_used(import_file: Importer, tm
 
 def test_records_with_one_url_count_once_and_are_reported(index: Index, small_gazetteer: None, tmp_path: Path) -> None:
     (tmp_path / "twice.csv").write_text(f"title,url\nA,{SITE}/a\nB,{SITE}/a\nC,{SITE}/c\n")
-    steps = list(imports.import_files(index, Config.load(), [tmp_path / "twice.csv"]))
+    steps = list(importer.import_files(index, Config.load(), [tmp_path / "twice.csv"]))
     assert sum(step.stories for step in steps) == 2
     assert steps[-1].note.endswith(f"so 2 records became 1: {SITE}/a")
 
@@ -157,7 +157,7 @@ def test_the_json_of_trafilatura_is_imported(import_file: Importer, tmp_path: Pa
     (story,) = import_file(tmp_path / "page.json")
     assert story.url == f"{SITE}/marla"
     assert story.title == "Marla weds"
-    assert story.site == imports.parse_story({"title": "A", "url": story.url}, "", NOON).site
+    assert story.site == importer.parse_story({"title": "A", "url": story.url}, "", NOON).site
 
 
 @pytest.mark.parametrize(
@@ -185,7 +185,7 @@ def test_one_author_stays_as_written(name: str) -> None:
 def test_a_missing_value_marker_is_treated_as_empty(missing: object) -> None:
     optional = dict.fromkeys(("authors", "published", "section", "image", "site", "body"), missing)
     required = {"title": "Marla weds", "url": f"{SITE}/a"}
-    assert imports.parse_story(required | optional, "", NOON) == imports.parse_story(required, "", NOON)
+    assert importer.parse_story(required | optional, "", NOON) == importer.parse_story(required, "", NOON)
 
 
 @pytest.mark.parametrize(
@@ -225,7 +225,7 @@ def test_an_import_skips_stories_that_were_taken_down(
     save_takedown(index, Takedown(target, "/" not in target, NOON, "desk"))
     path = tmp_path / "stories.csv"
     path.write_text(f"title,url,source\nMara Quill sells a boat,{url},Some Outlet\nOtto Vane cooks,{SITE}/cook,\n")
-    (error,) = [step.error for step in imports.import_files(index, Config.load(), [path]) if step.error]
+    (error,) = [step.error for step in importer.import_files(index, Config.load(), [path]) if step.error]
     assert f"line 2: {url} was taken down" in error
     assert [story.title for story in index.scan(Everything())] == ["Otto Vane cooks"]
 
@@ -233,7 +233,7 @@ def test_an_import_skips_stories_that_were_taken_down(
 @pytest.mark.parametrize("url", ["www.news.example/cook", "//www.news.example/cook"])
 def test_a_url_without_a_scheme_gets_one(url: str) -> None:
     assert (
-        imports.parse_story({"title": "Otto Vane cooks", "url": url}, "", NOON).url == "https://www.news.example/cook"
+        importer.parse_story({"title": "Otto Vane cooks", "url": url}, "", NOON).url == "https://www.news.example/cook"
     )
 
 
@@ -247,14 +247,14 @@ WORDPRESS_POST = {
 
 
 def test_a_wordpress_post_has_its_utc_time_and_no_user_id_as_author() -> None:
-    post = imports.parse_story(WORDPRESS_POST, "", NOON)
+    post = importer.parse_story(WORDPRESS_POST, "", NOON)
     assert post.published.isoformat() == "2026-11-05T10:00:00+00:00"
     assert post.authors == ()
 
 
 def test_a_wordpress_post_has_its_embedded_author() -> None:
     fields = WORDPRESS_POST | {"_embedded": {"author": [{"id": 7, "name": "Ada Lind"}]}}
-    assert imports.parse_story(fields, "", NOON).authors == ("Ada Lind",)
+    assert importer.parse_story(fields, "", NOON).authors == ("Ada Lind",)
 
 
 @pytest.mark.parametrize("user_id", ["7", 7.0, [7]])
@@ -279,7 +279,7 @@ def test_the_section_survives_an_export_and_an_import(import_file: Importer, tmp
     ],
 )
 def test_the_time_of_a_spreadsheet_is_rounded(serial: str, time: str) -> None:
-    story = imports.parse_story({"title": "A ferry", "url": f"{SITE}/ferry", "date": serial}, "", NOON)
+    story = importer.parse_story({"title": "A ferry", "url": f"{SITE}/ferry", "date": serial}, "", NOON)
     assert story.published.isoformat() == f"2025-11-13T{time}+00:00"
 
 
@@ -329,18 +329,18 @@ def test_a_list_of_one_value_is_that_value(names: set[str]) -> None:
     record = BOAT | {"text": "It's blue.", "site": "post", "image": f"{SITE}/boat.jpg"}
     record |= {"section": "Boats", "language": "en", "author": "Ada Lind"}
     with_lists = record | {name: ["\n", record[name], None] for name in names}
-    assert imports.parse_story(with_lists, "", NOON) == imports.parse_story(record, "", NOON)
+    assert importer.parse_story(with_lists, "", NOON) == importer.parse_story(record, "", NOON)
 
 
 @pytest.mark.parametrize("title", [["Quill", "'s ", "boat"], ["Quill's", "boat"], ["Quill's boat", "Quill's boat"]])
 def test_the_parts_of_a_title_and_of_a_text_are_joined(title: list[str]) -> None:
-    story = imports.parse_story(BOAT | {"title": title, "body": [" "], "text": ["One. ", "\n", "Two."]}, "", NOON)
+    story = importer.parse_story(BOAT | {"title": title, "body": [" "], "text": ["One. ", "\n", "Two."]}, "", NOON)
     assert (story.title, story.body) == ("Quill's boat", "One.\n\nTwo.")
 
 
 def test_a_record_with_several_urls_is_refused() -> None:
     with pytest.raises(BadInput, match="a list of 2 URLs"):
-        imports.parse_story(BOAT | {"url": [f"{SITE}/boat", f"{SITE}/jury"]}, "", NOON)
+        importer.parse_story(BOAT | {"url": [f"{SITE}/boat", f"{SITE}/jury"]}, "", NOON)
 
 
 def test_lists_with_unknown_names_give_the_url_and_the_date(import_file: Importer, tmp_path: Path) -> None:
@@ -360,16 +360,16 @@ def test_replacing_lists_that_were_stored_with_brackets_is_no_edit(import_file: 
 def test_unused_json_fields_are_named_unless_they_are_our_own(
     index: Index, small_gazetteer: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, batch_size: int
 ) -> None:
-    monkeypatch.setattr(imports, "BATCH_SIZE", batch_size)
+    monkeypatch.setattr(importer, "BATCH_SIZE", batch_size)
     exported = exports.story_to_dict(replace(make_full_story(), id="a" * 32))
     path = write_json(tmp_path, exported, BOAT | {"Writer": "Ada Lind", "tags": [], "article_text": "It is blue."})
-    notes = [step.note for step in imports.import_files(index, Config.load(), [path]) if step.note]
+    notes = [step.note for step in importer.import_files(index, Config.load(), [path]) if step.note]
     assert notes == ["fields that are not used: Writer, article_text"]
 
 
 def test_a_text_with_many_names_is_english() -> None:
     text = "These singers posed for photographs before the show: " + "Baek Do Rim, Pyo Sol Bit, " * 20
-    assert imports.parse_story(BOAT | {"text": text}, "", NOON).language == "en"
+    assert importer.parse_story(BOAT | {"text": text}, "", NOON).language == "en"
 
 
 @pytest.mark.parametrize("to_lines", [exports.csv_lines, exports.json_lines])
@@ -396,11 +396,11 @@ def test_an_export_drops_fractions_of_seconds_and_its_import_changes_nothing(
     ],
 )
 def test_an_outlet_is_credited_as_the_record_writes_it(source, default, site, name) -> None:
-    story = imports.parse_story({"url": f"{SITE}/ferry", "title": "A new ferry", "source": source}, default, NOON)
+    story = importer.parse_story({"url": f"{SITE}/ferry", "title": "A new ferry", "source": source}, default, NOON)
     assert story.site == site
     assert outlet_name(story) == name
 
 
 def test_the_name_of_an_outlet_survives_an_export() -> None:
-    story = imports.parse_story({"url": f"{SITE}/ferry", "title": "A new ferry", "source": "Quay Post"}, "", NOON)
-    assert outlet_name(imports.parse_story(exports.story_to_dict(story), "", NOON)) == "Quay Post"
+    story = importer.parse_story({"url": f"{SITE}/ferry", "title": "A new ferry", "source": "Quay Post"}, "", NOON)
+    assert outlet_name(importer.parse_story(exports.story_to_dict(story), "", NOON)) == "Quay Post"

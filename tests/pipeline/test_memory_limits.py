@@ -21,7 +21,7 @@ def test_a_large_page_is_written_without_a_pause(monkeypatch: pytest.MonkeyPatch
     pause = AsyncMock()
     monkeypatch.setattr(Batch, "_pause_after_call", pause)
     monkeypatch.setattr(BatchedIndexWriter, "_put_items", lambda self, items: items)
-    writer = BatchedIndexWriter(Mock())
+    writer = BatchedIndexWriter(Mock(), Mock())
     item = replace(Item.of(make_page(bytes(size_bytes))), story=make_story("large"))
 
     async def write_a_batch_and_one_more() -> None:

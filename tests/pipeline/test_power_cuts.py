@@ -11,8 +11,7 @@ from aggregator.config import Config
 from aggregator.errors import ArchiveFull
 from aggregator.pipeline.archive import quarantine
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter, unfinished_files
-from aggregator.pipeline.reprocess.replay import replay
-from aggregator.pipeline.run import Run
+from aggregator.runs import ProjectRun, replay
 from tests.support.archive_runs import make_numbered_page
 from tests.support.backups import make_config_in
 from tests.support.power_cuts import FlushedDisk
@@ -76,7 +75,7 @@ def test_a_replay_flushes_outside_the_event_loop(config: Config, disk: FlushedDi
 
 
 def test_a_failed_flush_fails_the_run_and_leaves_its_file(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
-    with Run(config) as run:
+    with ProjectRun(config) as run:
         run.turns.begin("daily", lambda: None)
         archive = run.turns.pages["daily"].archive
         assert archive

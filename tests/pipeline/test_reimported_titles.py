@@ -5,7 +5,7 @@ import time_machine
 
 from aggregator.config import Config
 from aggregator.index.query.nodes import Everything
-from aggregator.operations.importing import importer as imports
+from aggregator.operations.importing import importer
 
 
 @pytest.mark.usefixtures("small_gazetteer")
@@ -24,10 +24,10 @@ def test_a_second_import_corrects_the_story(index, tmp_path, monkeypatch, title,
     path = tmp_path / "stories.csv"
     path.write_text(f"title,url,published\n{title},https://glint.example/dawn?a=1&amp;b=2,2026-11-20\n")
     with monkeypatch.context() as earlier, time_machine.travel("2026-11-21"):
-        earlier.setattr(imports, "parse_title", lambda value: old)
-        earlier.setattr(imports, "parse_url", lambda text: text)
-        list(imports.import_files(index, Config.load(), [path]))
+        earlier.setattr(importer, "parse_title", lambda value: old)
+        earlier.setattr(importer, "parse_url", lambda text: text)
+        list(importer.import_files(index, Config.load(), [path]))
     with time_machine.travel("2026-11-22"):
-        list(imports.import_files(index, Config.load(), [path]))
+        list(importer.import_files(index, Config.load(), [path]))
     (story,) = index.scan(Everything())
     assert (story.title, story.edits) == (new, ())

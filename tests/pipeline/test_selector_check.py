@@ -7,8 +7,8 @@ import pytest
 
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.reprocess.replay import replay
 from aggregator.revisions.marks import story_marks
+from aggregator.runs import replay
 from tests.support import inline_crawl
 from tests.support.changing_outlet import ChangingOutlet
 from tests.support.history import START, open_history

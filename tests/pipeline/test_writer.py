@@ -19,7 +19,7 @@ class RejectingIndex:
 
 
 def test_a_rejected_story_does_not_fail_the_rest_of_its_batch() -> None:
-    writer = BatchedIndexWriter(RejectingIndex())  # type: ignore[arg-type]
+    writer = BatchedIndexWriter(RejectingIndex(), lambda story: None)  # type: ignore[arg-type]
     good, bad, after = writer._put_stories([make_story("good"), make_story("bad"), make_story("after")])
     assert good == make_story("good")
     assert after == make_story("after")

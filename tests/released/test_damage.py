@@ -8,8 +8,8 @@ import pytest
 from aggregator.index.pagelog import story_at
 from aggregator.operations.jobs.retag import retag_job
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.reprocess.replay import replay
 from aggregator.revisions.marks import story_marks
+from aggregator.runs import replay
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.state import load_bulletins
 from tests.released.record_damage import DAMAGED_PROJECT, change_outlet

@@ -13,7 +13,7 @@ from aggregator.config import Config
 from aggregator.crawl.discovery import sitemaps
 from aggregator.crawl.pages.single_fetch import PageUnavailable
 from aggregator.operations.sites.check import SiteCheck, SiteChecker
-from aggregator.pipeline.run import Run
+from aggregator.runs import ProjectRun
 from aggregator.spiders import base
 from tests.support.inline_crawl import inline_workers
 from tests.support.pages import make_page
@@ -60,7 +60,7 @@ def start(spider, tmp_path):
     def start(due_pages=0, **settings):
         folders = {"index": f"embedded:{tmp_path / 'index'}", "archive_dir": tmp_path / "archive"}
         config = Config.load().model_copy(update={**folders, "read_stages": (), **settings})
-        with inline_workers(config), Run(config) as run:
+        with inline_workers(config), ProjectRun(config) as run:
             run.index.put_pages([make_page_record(f"{STORY}-{number}", next_due=START) for number in range(due_pages)])
             spider.run, spider.config = run, config
             return asyncio.run(list_requests())

@@ -9,7 +9,7 @@ from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
 from aggregator.pipeline.backfill_pages import needs_fetch
-from aggregator.pipeline.reprocess.replay import replay
+from aggregator.runs import replay
 from aggregator.utils.urls import canonical
 from tests.support.archived_pages import FETCHED, write_unfinished_file
 from tests.support.changing_outlet import ChangingOutlet

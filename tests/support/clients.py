@@ -12,6 +12,9 @@ from aggregator.channels import Message
 from aggregator.config import Config
 from aggregator.digest import Edition, Format, file_name, render
 from aggregator.digest.chosen import choose_listed, sort_chosen
+from aggregator.digest.delivery import send_digest
+from aggregator.digest.series import Series
+from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown
 from aggregator.model import Mention, Story, TaggedPerson
@@ -20,7 +23,7 @@ from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
 from aggregator.people.gazetteer.notation import slug
 from aggregator.watch import Watch, get_watch, update_watch
-from aggregator.watch.digests import DigestService
+from tests.support.digest_series import build_message, for_watch
 from tests.support.newsroom import NOON
 from tests.support.stories import unique_body
 from tests.support.watches import NEXT_MORNING, Subscriber, make_digest_service, make_outlet_story, store_as_event
@@ -96,7 +99,9 @@ class Agency:
         chosen = sort_chosen(choose_listed(ids[name], name, self.gazetteer) for name in ids)
         people = tuple(sorted(id for person in chosen for id in person.ids))
         service = make_digest_service(self.subscriber, self.now, **self.settings)
-        return replace(service, gazetteer=self.gazetteer, people=people, chosen=chosen)
+        return for_watch(
+            replace(service, gazetteer=self.gazetteer, series=Series(people=people, chosen=chosen)), self.watch
+        )
 
     @property
     def watch(self) -> Watch | None:
@@ -118,25 +123,25 @@ class Agency:
         store_as_event(self.index, *stories)
 
     def digest(self, day: date = FRIDAY) -> Edition:
-        return self.service.get_digest(day, self.watch).edition
+        return self.service.get_digest(day).edition
 
     def read(self, form: Format = "markdown", day: date = FRIDAY, language: str = "en") -> str:
         return render(self.digest(day), form, language=language)
 
     def message(self) -> Message:
-        return self.service.message(self.digest(), with_picture=False)
+        return build_message(self.service, self.digest())
 
     def send(self) -> list[Any]:
         """Send the watch's digest of Friday, and return all the digests that it has sent."""
-        watch = get_watch(self.index, "clients")
-        list(self.service.send(FRIDAY, watch, watch.parsed_channels))
+        digests = self.service
+        list(send_digest(digests, FRIDAY, digests.recipients(FRIDAY)))
         return [message["digest"] for message in self.subscriber.messages("clients")]
 
     def write(self, form: Format = "markdown") -> Path:
         service = self.service
-        digest, _ = service.load_uncorrected(FRIDAY, self.watch)
+        digest, _ = service.load_uncorrected(FRIDAY)
         path = service.config.digest_dir / file_name(digest.edition, form)
-        service.write_file(path, digest.edition, form, self.watch)
+        service.write_file(path, digest.edition, form)
         return path
 
     def correct(self, action: Action, story: Story, value: str = "") -> None:

@@ -22,8 +22,8 @@ from aggregator.errors import AggregatorError
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
 from aggregator.pipeline import site_details
-from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.runs import ProjectRun
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, Stage
 from tests.support.reactor_process import capture_warnings
@@ -128,7 +128,7 @@ def _crawl(
     clock = time_machine.travel(at) if at else nullcontext()
     CollectPages.pages = []
     site_details.START_WAIT_S = 0  # there is no other site to wait for
-    with capture_warnings() as warnings, clock, Run(Config.load(values)) as run:
+    with capture_warnings() as warnings, clock, ProjectRun(Config.load(values)) as run:
         crawl = asyncio.wait_for(AsyncCrawlerRunner(dict(values)).crawl(spider, **arguments), WAIT_LIMIT_S)
         asyncio.get_event_loop().run_until_complete(crawl)
     return CrawlResult(CollectPages.pages, run.counts_for(spider.name), warnings, run.error)

@@ -26,8 +26,8 @@ from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.exports import json_lines
-from aggregator.pipeline.reprocess.replay import replay
 from aggregator.revisions.marks import story_marks
+from aggregator.runs import replay
 from aggregator.utils.urls import canonical
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.bulletin import Alert

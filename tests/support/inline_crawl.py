@@ -18,7 +18,6 @@ from scrapy.spidermiddlewares.httperror import HttpError
 from twisted.python.failure import Failure
 
 from aggregator.config import Config
-from aggregator.crawl.launch import replay_unfinished
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, open_configured_index
 from aggregator.pipeline import edit_check, writer
@@ -27,6 +26,7 @@ from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.pipeline.workers import pool
+from aggregator.runs import ProjectRun, replay_unfinished
 from aggregator.spiders import base
 from pipelines.archive import Archive
 from pipelines.index import Index as IndexStage
@@ -113,7 +113,7 @@ def crawl(
         patch.setattr(
             run_module, "open_configured_index", lambda _: FailingIndex(open_configured_index(config), writes, **hooks)
         )
-        with Run(config, again=again) as run:
+        with ProjectRun(config, again=again) as run:
             asyncio.run(_crawl_site(run, outlet, is_reversed, edit_item))
     assert not run.site_counts["quay"].quarantined
     replay_unfinished(config, lambda message: None)

@@ -8,8 +8,9 @@ from pathlib import Path
 
 from aggregator.channels import parse_channel
 from aggregator.config import Config
-from aggregator.operations.jobs.digests import write_and_send
-from aggregator.watch.digests import DigestService
+from aggregator.digest.delivery import send_digest
+from aggregator.digest.service import DigestService
+from aggregator.operations.jobs import maintenance
 from aggregator.watch.skipping import skip_news
 from tests.support import inline_crawl
 from tests.support.changing_outlet import EVENTS, Post
@@ -55,7 +56,7 @@ class MessageHistory:
     def morning(self) -> None:
         """A day passes, and the scheduler runs."""
         self.missed_morning()
-        write_and_send(self._history.index, self._next_config(), datetime.now(UTC))
+        maintenance.digest(self._history.index, self._next_config(), datetime.now(UTC))
         self._note_files()
 
     def missed_morning(self) -> None:
@@ -64,7 +65,7 @@ class MessageHistory:
     def preview(self, ago: int = 1, *, again: bool = False) -> None:
         """`aggregator digest`. It may be empty only if other digests have the day's posts."""
         day = self._day(ago)
-        edition = self._next_service().get_digest(day, None, force=again).edition
+        edition = self._next_service().get_digest(day, force=again).edition
         self._note_files()
         if edition.is_empty:
             written = "".join(path.read_text(encoding="utf-8") for path in self._stored_digests())
@@ -76,18 +77,18 @@ class MessageHistory:
 
     def send_to_boss(self, ago: int = 1, *, again: bool = False) -> None:
         boss = parse_channel(f"file:{self._history.folder / 'boss'}")
-        list(self._next_service().send(self._day(ago), None, [boss], again=again))
+        list(send_digest(self._next_service(), self._day(ago), [boss], again=again))
         self._may_repeat = True
 
     def proof(self) -> None:
         """An editor sends yesterday's digest to an address that gets no other."""
         address = parse_channel(f"file:{self._history.folder / 'proof'}")
-        list(self._next_service().send(self._day(1), None, [address]))
+        list(send_digest(self._next_service(), self._day(1), [address]))
 
     def rebuild_and_send(self, ago: int = 1) -> None:
         """`digest send --again`. If the channels have not had that day, they must get nothing twice."""
         channels = [parse_channel(channel) for channel in self._channels]
-        list(self._next_service().send(self._day(ago), None, channels, again=True))
+        list(send_digest(self._next_service(), self._day(ago), channels, again=True))
 
     def resend_to_boss(self, ago: int = 1) -> None:
         self.send_to_boss(ago, again=True)

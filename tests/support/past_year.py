@@ -8,7 +8,7 @@ from aggregator.config import Config
 from aggregator.model import Mention
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.stories import make_named_person, make_story
 from tests.support.web import NOW, make_app_from_context, make_client
 

@@ -6,6 +6,7 @@ from aggregator.config import Config
 from aggregator.model import Page, Story
 from aggregator.pipeline.run import Run
 from aggregator.reading import Reading
+from aggregator.runs import ProjectRun
 from aggregator.stage import Item, ReadStage, Stage
 from pipelines.extract import Extract
 from tests.support.inline_crawl import inline_workers
@@ -30,5 +31,5 @@ def process_page(config: Config, page: Page, *stages: type[Stage]) -> Item:
             item = await stage(run).process(item)
         return item
 
-    with inline_workers(config), Run(config) as run:
+    with inline_workers(config), ProjectRun(config) as run:
         return asyncio.run(process(run))

@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.config import Config
+from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.model import Attribution, Story
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import WatchCheckResult, check_watches
-from aggregator.watch.digests import DigestService
 from tests.support.durations import HOUR
 from tests.support.mail import Mailbox, make_mail_config
 from tests.support.newsroom import NOON, make_full_story

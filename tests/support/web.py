@@ -19,9 +19,9 @@ from aggregator.model import Attribution, Story, TaggedPerson
 from aggregator.operations.metrics import MetricsExporter
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Relationship
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
 from aggregator.web.app import create_app
+from aggregator.web.context import AppContext
 from aggregator.web.server import create_server, listen
 from tests.support.newsroom import BODY, NOON, ODALYS, TAVIAN, make_full_story
 from tests.support.stories import unique_body

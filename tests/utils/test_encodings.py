@@ -19,7 +19,9 @@ def read_names(folder: Path, content: bytes) -> tuple[list[str], list[str]]:
     return [row.text("name") for row in read_table(path, {"name": ("name",)}, ("name",), notes.append)], notes
 
 
-@pytest.mark.parametrize("name", ["Jürgen Weißdorn", "Ada D\u00b4Arvel", "María Ümber"])
+@pytest.mark.parametrize(
+    "name", ["Jürgen Weißdorn", "Jörg „Groß“ Lind", "IRMÃ CONCEIÇÃO", "Ada D\u00b4Arvel", "María Ümber"]
+)
 @pytest.mark.parametrize("charset", ["cp1252", "utf-8", "utf-8-sig", "utf-16"])
 def test_a_table_reads_like_its_copy_in_utf8(tmp_path: Path, name: str, charset: str) -> None:
     names, notes = read_names(tmp_path, f"name\r\n{name}\r\n".encode(charset))
@@ -51,6 +53,14 @@ def test_a_json_document_gets_the_note_too(tmp_path: Path) -> None:
 def test_damaged_utf16_is_refused(tmp_path: Path) -> None:
     with pytest.raises(BadInput, match=r"table\.csv' begins like UTF-16"):
         read_names(tmp_path, "name\nAda Lind".encode("utf-16")[:-1])
+
+
+@pytest.mark.parametrize("charset", ["utf-8", "utf-8-sig"])
+@pytest.mark.parametrize("name", ["Renée Quarrie", "Ren\ufffde Quarrie", "Małgorzata Żak", "한하늘"])
+@pytest.mark.parametrize("stray", [b"Zo\xeb Lind", b"Ada Lind\xe2\x80..."])
+def test_a_stray_byte_does_not_garble_a_table_in_utf8(tmp_path: Path, charset: str, name: str, stray: bytes) -> None:
+    with pytest.raises(BadInput, match="line 3 is not UTF-8, unlike other text"):
+        read_names(tmp_path, f"name\r\n{name}\r\n".encode(charset) + stray)
 
 
 def test_a_large_file_must_be_utf8(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,9 +20,9 @@ from aggregator.utils import (
     opendocument,
     spreadsheet,
     tables,
+    time_expressions,
     workbook,
 )
-from aggregator.utils import time_expressions as periods
 from tests.support.memory import allocating_less_than
 
 LIMIT = 20_000
@@ -183,8 +183,8 @@ def test_a_very_long_text_is_not_parsed_as_a_date():
 
 def test_a_very_long_text_is_not_parsed_as_a_period():
     now = datetime(2026, 11, 20, tzinfo=UTC).replace(tzinfo=None)
-    assert periods.parse_period("the last week", now)
-    assert periods.parse_period("the " * periods.MAX_CHARS + "last week", now) is None
+    assert time_expressions.parse_period("the last week", now)
+    assert time_expressions.parse_period("the " * time_expressions.MAX_CHARS + "last week", now) is None
 
 
 def test_a_link_that_is_too_long_for_excel_is_written_as_text():

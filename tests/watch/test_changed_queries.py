@@ -3,6 +3,7 @@
 import pytest
 
 from aggregator.watch.store import update_watch
+from tests.support.digest_series import send_all_due
 from tests.support.durations import DAY, HOUR
 from tests.support.newsroom import NOON
 from tests.support.watches import NEXT_MORNING, make_digest_service, make_outlet_story
@@ -69,7 +70,7 @@ def test_a_due_report_is_sent_with_the_new_query(subscriber):
 @pytest.mark.parametrize(("quiet_days", "expected"), [(0, ["pier", "port", "quay"]), (2, ["pier"])])
 def test_missed_days_are_sent_with_the_new_query_but_not_those_that_were_empty(subscriber, quiet_days, expected):
     def send(day):
-        list(make_digest_service(subscriber, NEXT_MORNING + day * DAY, digest_to=()).send_due())
+        list(send_all_due(make_digest_service(subscriber, NEXT_MORNING + day * DAY, digest_to=())))
 
     subscriber.watch(query="title:dock", pace="digest")
     publish(subscriber, NOON, "dock")

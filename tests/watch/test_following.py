@@ -14,8 +14,8 @@ def test_a_shared_watch_does_not_change_the_general_digest(subscriber: Subscribe
     store_as_event(subscriber.index, *(make_outlet_story(site) for site in ("quay", "port", "pier")))
     subscriber.index.put([make_artist_story("Tavian Brightwater", "leads a jury")])
     digests = make_digest_service(subscriber, digest_events=1)
-    before = digests.compose(NOON.date(), None)
+    before = digests.composer.compose(NOON.date())
     assert before.edition.left_out == 1
 
     subscriber.watch(query='celebrity:"Tavian Brightwater"', pace=pace)
-    assert digests.compose(NOON.date(), None) == before
+    assert digests.composer.compose(NOON.date()) == before

@@ -3,6 +3,7 @@
 import asyncio
 from contextlib import closing
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from unittest.mock import Mock, patch
 
@@ -16,6 +17,7 @@ from aggregator.model import Page, Story
 from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.pipeline.edit_check import EditChecker
 from aggregator.pipeline.item import Item
+from aggregator.watch.muting import mute_new_matches
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import NOON
@@ -82,7 +84,8 @@ def test_a_topic_that_an_old_story_gains_in_a_recheck_is_no_news(
     store_without_topics(subscriber)
     page = Page(GERMAN.url, b"", GERMAN.site, NOON + DAY)
     item = replace(Item.of(page), story=replace(GERMAN, fetched=page.fetched, title=title))
-    checker = EditChecker(subscriber.index, Mock(), subscriber.folder, subscriber.config)
+    mute = partial(mute_new_matches, subscriber.index, subscriber.config)
+    checker = EditChecker(subscriber.index, Mock(), subscriber.folder, mute)
     with time_machine.travel(page.fetched):
         subscriber.index.put([asyncio.run(checker.check(item))])
     assert subscriber.check(NOON + DAY + MINUTE).told == count

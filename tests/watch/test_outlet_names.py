@@ -8,8 +8,8 @@ from aggregator.model import HEADLINE, Attribution
 from aggregator.python_api.mcp_server import AssistantTools
 from aggregator.python_api.news import NewsIndex
 from aggregator.search.analytics.hot_clusters import load_cluster
-from aggregator.search.context import AppContext
 from aggregator.search.sites import find_outlet_names, load_outlets, store_site_names
+from aggregator.web.context import AppContext
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON
 from tests.support.overnight import CLAIM, make_report
@@ -26,7 +26,7 @@ def list_names(subscriber, story):
     store_as_event(subscriber.index, story)
     subscriber.watch(query="ferry")
     subscriber.check()
-    edition = make_digest_service(subscriber).get_digest(NOON.date(), None).edition
+    edition = make_digest_service(subscriber).get_digest(NOON.date()).edition
     (alert,) = subscriber.messages()[0]["alerts"]
     assert edition.events[0].lead.outlet in render(edition, "text")
     return [edition.events[0].lead.outlet, alert["outlet"]]

@@ -4,7 +4,7 @@ from typing import Any
 import pytest
 from lxml import etree
 
-from aggregator.digest.edition import StoryLink
+from aggregator.digest.items import StoryLink
 from aggregator.watch.bulletin import Alert, Bulletin
 from aggregator.watch.rendering import render_bulletin, render_feed, subject
 from tests.support.bulletins import ALERT, BULLETIN, UPDATE

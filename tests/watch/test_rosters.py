@@ -8,14 +8,16 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
+from aggregator.digest.job import NotSent
+from aggregator.digest.service import DigestService
 from aggregator.index import Index, open_index
-from aggregator.operations.jobs.digests import NotSent, write_and_send
+from aggregator.operations.jobs import maintenance
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.checks import preview
 from aggregator.watch.chosen_people import list_chosen
-from aggregator.watch.digests import DigestService
 from aggregator.watch.skipping import skip_news
 from tests.support.backends import temporary_index
+from tests.support.digest_series import for_watch
 from tests.support.durations import DAY, HOUR
 from tests.support.newsroom import NOON
 from tests.support.rosters import (
@@ -81,9 +83,9 @@ def test_an_empty_roster_sends_nothing_until_somebody_joins(
 def test_the_digest_of_an_empty_roster_waits_for_a_member(subscriber: Subscriber, config: Config) -> None:
     subscriber.watch(query="roster:Clients", pace="digest")
     with pytest.raises(NotSent, match=FAULT):
-        write_and_send(subscriber.index, config, NEXT_MORNING)
+        maintenance.digest(subscriber.index, config, NEXT_MORNING)
     join_roster(config.people_file, CASPAR)
-    write_and_send(subscriber.index, config, NEXT_MORNING + HOUR)
+    maintenance.digest(subscriber.index, config, NEXT_MORNING + HOUR)
     (message,) = subscriber.messages()
     assert (f"{CASPAR} bakes" in str(message), AMOS in str(message)) == (True, False)
 
@@ -93,7 +95,7 @@ def test_the_rest_of_a_query_runs_without_its_empty_roster(subscriber: Subscribe
     for pace in ("15m", "digest", "weekly"):
         subscriber.watch(f"at-{pace}", query, pace=pace)
     assert [FAULT in fault for fault in subscriber.check().faults] == [True] * 3
-    assert FAULT in write_and_send(subscriber.index, config, NEXT_MORNING)
+    assert FAULT in maintenance.digest(subscriber.index, config, NEXT_MORNING)
     subscriber.check(MONDAY)
     for pace in ("15m", "digest", "weekly"):
         (message,) = subscriber.messages(f"at-{pace}")
@@ -122,13 +124,13 @@ def test_a_digest_that_was_written_follows_a_change_of_its_roster_until_it_is_se
     watch = subscriber.watch(query="roster:Clients", pace="digest")
 
     def list_headlines() -> list[str]:
-        digest = DigestService(subscriber.index, config, NEXT_MORNING).get_digest(NOON.date(), watch)
+        digest = for_watch(DigestService(subscriber.index, config, NEXT_MORNING), watch).get_digest(NOON.date())
         return [event.lead.title for event in digest.edition.events]
 
     assert list_headlines() == [f"{AMOS} sings"]
     join_roster(config.people_file, CASPAR)
     leave_roster(config.people_file, AMOS)
-    write_and_send(subscriber.index, config, NEXT_MORNING)
+    maintenance.digest(subscriber.index, config, NEXT_MORNING)
     assert [message["subject"] for message in subscriber.messages()] == [f"{CASPAR} bakes"]
     join_roster(config.people_file, AMOS)
     assert list_headlines() == [f"{CASPAR} bakes"]

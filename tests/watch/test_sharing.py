@@ -2,13 +2,13 @@
 
 import pytest
 
-from aggregator.index import audit_log as change_log
+from aggregator.index import audit_log
 from aggregator.watch.sharing import log_watch_change, revoke_watches
 from tests.support.newsroom import NOON
 
 
 def read_log(index, key_name):
-    return [change.text for change in change_log.load_changes(index, key_name)]
+    return [change.text for change in audit_log.load_changes(index, key_name)]
 
 
 @pytest.mark.parametrize(("is_private", "expected"), [(False, ["Paused the watch “harbour”"]), (True, [])])

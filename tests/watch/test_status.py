@@ -1,6 +1,7 @@
 """What the pages say about deliveries, and how many logins they take."""
 
 from aggregator.watch.status import DeliverySummary, load_deliveries
+from tests.support.digest_series import send_all_due
 from tests.support.durations import HOUR
 from tests.support.mail import PASSWORD, USER, Mailbox
 from tests.support.newsroom import NOON
@@ -27,7 +28,7 @@ def test_the_failures_of_a_private_watch_are_shown_only_to_its_owner(subscriber:
     subscriber.watch(channels=CHANNELS, pace="digest", owner="ada", is_private=True)
     subscriber.index.put([make_outlet_story("quay")])
     mailbox.data_error = "451 Try later"
-    list(make_digest_service(subscriber, mailbox=mailbox).send_due())
+    list(send_all_due(make_digest_service(subscriber, mailbox=mailbox)))
     assert load_deliveries(subscriber.index, "ada").failing == ("harbour",)
     assert load_deliveries(subscriber.index, "bo").failing == ()
 
@@ -40,5 +41,5 @@ def test_a_check_and_a_round_of_digests_log_in_once_each(subscriber: Subscriber,
     settings = mail_settings(mailbox) | {"mail_user": USER, "mail_password": PASSWORD}
     subscriber.check(**settings)
     assert (len(mailbox.raw), len(mailbox.logins)) == (4, 1)
-    list(make_digest_service(subscriber, **settings).send_due())
+    list(send_all_due(make_digest_service(subscriber, **settings)))
     assert (len(mailbox.raw), len(mailbox.logins)) == (7, 2)

@@ -3,6 +3,7 @@ from datetime import timedelta
 
 import pytest
 
+from aggregator.digest.sending.log import KIND as DIGEST_LOG_KIND
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index
 from aggregator.watch import (
@@ -111,3 +112,8 @@ def test_a_removal_that_conflicts_with_another_write_is_retried(index: Index, mo
     monkeypatch.setattr(index, "delete_entry", lambda *_: monkeypatch.undo())
     remove_watch(index, "harbour")
     assert list_watches(index) == ()
+
+
+def test_the_logs_of_digests_are_stored_with_the_state_of_watches() -> None:
+    """Removing a watch deletes both."""
+    assert DIGEST_LOG_KIND == ALERT_KIND

@@ -3,9 +3,10 @@
 import pytest
 
 from aggregator.channels.message import NotDelivered
-from aggregator.watch.digest_log import DigestLog
+from aggregator.digest.sending.log import DigestLog
 from aggregator.watch.state import suspended_channels
 from aggregator.watch.store import resume_watch
+from tests.support.digest_series import send_all_due
 from tests.support.durations import DAY, HOUR
 from tests.support.newsroom import NOON
 from tests.support.watches import NEXT_MORNING, make_digest_service, make_outlet_story
@@ -17,7 +18,7 @@ def send_due(subscriber, hook):
 
     def send(now, digest_to=()):
         service = make_digest_service(subscriber, now, webhook_private_hosts=(hook.host,), digest_to=digest_to)
-        return [outcome.is_delivered for outcome in service.send_due()]
+        return [outcome.is_delivered for outcome in send_all_due(service)]
 
     return send
 

@@ -1,12 +1,12 @@
 """A digest or a report on chosen people waits for their tags, but not for long, and not for those of an upgrade."""
 
-from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
 
 from aggregator.channels import ChatItem
 from aggregator.crawl.schedule.people_changes import RETAG, queue_people_changes
+from aggregator.digest.sending.tag_warning import add_tag_warning
 from aggregator.errors import BadSetting
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task, list_tasks
 from aggregator.operations.jobs.retag import QueueRetagger
@@ -15,7 +15,8 @@ from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.utils.store.lease import LeaseHolder, LeaseManager
 from aggregator.watch.checks import CheckContext, check_watches
 from aggregator.watch.store import get_watch
-from aggregator.watch.tag_wait import MAX_WAIT, add_tag_warning
+from aggregator.watch.tag_wait import MAX_WAIT
+from tests.support.digest_series import build_message, for_watch, send_all_due
 from tests.support.newsroom import NOON
 from tests.support.rosters import AMOS, CASPAR, join_roster, make_artist_story, write_people
 from tests.support.watches import NEXT_MORNING, make_digest_service
@@ -43,7 +44,7 @@ def send(subscriber, pace, now=None, **options):
         check_watches(subscriber.index, subscriber.config, now, finish_tags=finisher)
     else:
         usual = make_digest_service(subscriber, now, digest_to=())
-        list(replace(usual, finish_tags=finisher).send_due())
+        list(send_all_due(usual, finisher))
     return subscriber.messages()
 
 
@@ -54,7 +55,7 @@ def busy(subscriber):
 
 
 def test_the_tags_are_finished_first_even_if_a_digest_is_stored(subscriber, pace):
-    make_digest_service(subscriber).get_digest(NOON.date(), get_watch(subscriber.index, "harbour"))
+    for_watch(make_digest_service(subscriber), get_watch(subscriber.index, "harbour")).get_digest(NOON.date())
     (message,) = send(subscriber, pace)
     assert f"{CASPAR} bakes" in str(message)
     assert "warning" not in message
@@ -107,7 +108,7 @@ def test_mail_and_chats_show_the_warning(subscriber, pace):
     if pace == "weekly":
         message = CheckContext.create(subscriber.index, subscriber.config, DUE[pace]).report(watch)
     else:
-        message = digests.message(digests.get_digest(NOON.date(), watch).edition, with_picture=False)
+        message = build_message(digests, for_watch(digests, watch).get_digest(NOON.date()).edition)
     warned = add_tag_warning(message)
     assert warned.text.startswith(WARNING)
     assert WARNING in warned.html

@@ -25,9 +25,9 @@ from aggregator.index import Index, open_index
 from aggregator.model import Page, Story
 from aggregator.people import load
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
 from aggregator.web.api.responses import FILE
+from aggregator.web.context import AppContext
 from aggregator.web.requests import api_keys
 from tests.support.demo_client import NOW, STORY_PATHS
 from tests.support.web import make_app_from_context

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.config import Config
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.newsroom import ODALYS, make_full_story
 from tests.support.web import NOW, add_stories, make_app_from_context, make_client, make_web_gazetteer
 

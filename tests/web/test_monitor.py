@@ -11,7 +11,7 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.operations.metrics import MetricsExporter
 from aggregator.people import Gazetteer
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.prometheus import parse_metrics
 from tests.support.web import NOW, make_app_from_context, make_web_gazetteer
 
@@ -46,7 +46,7 @@ def test_readyz_needs_an_index_and_a_gazetteer(context: AppContext) -> None:
     assert response.status_code == 200
     assert response.text == "ready: 3 celebrities\n"
     assert response.headers["cache-control"] == "no-store"
-    client_without_people = TestClient(make_app_from_context(replace(context, gazetteer=Gazetteer.of([]))))
+    client_without_people = TestClient(make_app_from_context(replace(context, given_gazetteer=Gazetteer.of([]))))
     assert client_without_people.get("/readyz").status_code == 503
 
 

@@ -9,10 +9,10 @@ import pytest
 from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
-from aggregator.search.context import AppContext
-from aggregator.search.result_cache import ResultCache
 from aggregator.web import preparing
+from aggregator.web.context import AppContext
 from aggregator.web.preparing import MAX_DELAY_S, MAX_PAGES, POLL_S, READING_S, PagePreparer
+from aggregator.web.result_cache import ResultCache
 from tests.support.newsroom import make_full_story
 from tests.support.stories import unique_body
 from tests.support.waiting import WAIT_LIMIT_S

@@ -12,7 +12,7 @@ from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.changes.operations import Reject
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.reloading import ContextReloader
 from tests.support.web import make_app, make_web_gazetteer
 

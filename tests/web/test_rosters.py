@@ -9,9 +9,9 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.people.gazetteer.entry import Roster
-from aggregator.search.context import AppContext
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.feed import current_feed_path
+from aggregator.web.context import AppContext
 from tests.support.forms import FormUser, get_only_watch
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.web import NOW, get_text, make_app_from_context, make_client, make_web_gazetteer

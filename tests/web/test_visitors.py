@@ -14,7 +14,7 @@ from aggregator.model import Mention
 from aggregator.people import load
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.imports.intake import import_roster
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests import api_keys
 from aggregator.web.views.followed import followed_searches

@@ -1,1 +1,1 @@
-"""The rules for English. Another language gets a folder of its own beside this one."""
+"""The rules that find credits in English stories."""

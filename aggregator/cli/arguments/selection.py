@@ -3,17 +3,16 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.names import make_unknown_name_error
 from aggregator.cli.arguments.project_index import empty_index_hint
 from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.index import Index, Search
 from aggregator.index.base import FacetField
-from aggregator.index.query.fields import Lookup
 from aggregator.index.query.nodes import Between, Node
 from aggregator.search import lookup as search_lookup
-from aggregator.search.filters import Filters, resolve_filters
-from aggregator.search.rosters import with_rosters
+from aggregator.search.context import SearchContext
+from aggregator.search.filters import Filters
 from aggregator.utils.days import Clock
 
 _LISTED_FIELDS: tuple[FacetField, ...] = ("site", "author", "language")  # an empty result lists their stored values
@@ -46,16 +45,12 @@ class Selection:
         }
         return Filters({**values, **self.others}, self.since, self.until)
 
-    def to_query(self, names: PersonLookup, clock: Clock, index: Index) -> Node:
+    def to_query(self, context: SearchContext) -> Node:
         """One query that combines all filters. Notes on them go to stderr. Raises UnknownPerson, BadInput."""
-        resolved = resolve_filters(
+        resolved = context.resolve_filters(
             self.filters,
-            index,
-            lambda: names.gazetteer,
-            clock,
-            names.unknown_name_error,
             dashes="--",
-            takes_rosters=True,
+            unknown_name_error=lambda name: make_unknown_name_error(name, context.gazetteer, context.index),
         )
         for note in resolved.notes:
             print_message(f"note: {note}")
@@ -81,12 +76,6 @@ class Selection:
             return
         for facet in index.search(Search(limit=1, deduplicated=False, facets=fields)).facets:
             yield f"{facet.field}s with stories: {', '.join(value for value, _ in facet.counts)}"
-
-
-def make_query_lookup(names: PersonLookup, clock: Clock, index: Index | None = None) -> Lookup:
-    """The object that resolves people, rosters and dates in a query. With *index*, it also resolves outlets."""
-    lookup = search_lookup.build_lookup(lambda: names.gazetteer, clock.period, index, clock.zone)
-    return with_rosters(lookup, lambda: names.gazetteer)
 
 
 def parse_date_range(since: str | None, until: str | None, clock: Clock) -> Between:

@@ -24,6 +24,7 @@ from aggregator.errors import BadInput, ForbiddenAddress
 from aggregator.fetch.download import DEFAULT_RETRIES, DownloadFailed
 from aggregator.index import Index, open_configured_index
 from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.runs import ProjectRun
 from aggregator.utils.printable import sanitize
 
 MAX_LISTED_SITES = 30
@@ -85,7 +86,7 @@ def import_archives(
     names = select_sites(config, sites) if sites else site_names(config)
     display = _ImportDisplay(console)
     retries = RETRIES if cc_news else DEFAULT_RETRIES
-    importer = ArchiveImporter(config, names, any_site=any_site, on_start=display.watch, retries=retries)
+    importer = ArchiveImporter(config, ProjectRun, names, any_site=any_site, on_start=display.watch, retries=retries)
     if cc_news:
         period = CcNewsPeriod(config, cc_news, ("*",) if any_site else names, mirror)
         _import_period(period, partial(open_configured_index, config), importer, display, dry_run=dry_run)

@@ -15,7 +15,7 @@ from rich.console import Console
 from aggregator.cli import exit_status
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.crawling.crawl import crawl_sites
-from aggregator.cli.events.list import list_events
+from aggregator.cli.events.list import show_events
 from aggregator.cli.stories.digest import write_digest
 from aggregator.cli.stories.search import search_stories
 from aggregator.cli.terminal.output import print_message
@@ -137,6 +137,6 @@ def _run_examples(console: Console, yesterday: str) -> None:
     console.rule(f'aggregator search --celebrity "{CELEBRITY}" --sort relevance --limit 5', align="left")
     search_stories(celebrities=[CELEBRITY], sort="relevance", limit=5)
     console.rule("aggregator clusters list --limit 5", align="left")
-    list_events(limit=5)
+    show_events(limit=5)
     console.rule(f"aggregator digest --date {yesterday}", align="left")
     write_digest(yesterday, [], "markdown", Path("-"))

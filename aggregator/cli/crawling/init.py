@@ -1,11 +1,11 @@
 """`aggregator init`."""
 
 import sys
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from difflib import get_close_matches
 from pathlib import Path
 from shlex import quote
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -13,17 +13,14 @@ from aggregator.cli.arguments.completion import complete_site
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import project
 from aggregator.config.settings import ENGLISH, list_digest_languages
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.errors import BadInput
 from aggregator.fetch.identity import user_agent
 from aggregator.index.elastic.address import ElasticAddress
 from aggregator.index.open import is_server_address
-from aggregator.operations.sites.catalogue import load_news_spiders
 from aggregator.utils.files import flush_tree, report_write_errors
 from aggregator.utils.machine_zone import describe_zone_mismatch
 from aggregator.watch.hours import normalise_timezone
-
-if TYPE_CHECKING:  # imports Scrapy
-    from aggregator.spiders.base import NewsSpider
 
 CONTACT_QUESTION = (
     "How can the sites that you crawl contact you? Enter a URL or mail address, or nothing to decide later"
@@ -139,16 +136,12 @@ def _spider_modules(sites: Collection[str], languages: Collection[str]) -> tuple
     """The modules of the selected built-in spiders, or their whole package if none is selected. Raises BadInput."""
     if not sites and not languages:
         return project.SITES
-    spiders = _builtin_spiders()
+    spiders = scan_sites(project.SITES).news_spiders
     available_languages = sorted({spider.language for spider in spiders.values()})
     _reject_unknown("site", sites, spiders, "see `aggregator sites list`")
     _reject_unknown("language", languages, available_languages, f"there are sites in {', '.join(available_languages)}")
     by_language = (name for name, spec in spiders.items() if spec.language in languages and not spec.disabled_because)
     return tuple(sorted({spiders[name].__module__ for name in (*sites, *by_language)}))
-
-
-def _builtin_spiders() -> "Mapping[str, type[NewsSpider]]":
-    return load_news_spiders(project.SITES)
 
 
 def _reject_unknown(kind: str, names: Collection[str], valid_names: Collection[str], hint: str) -> None:
@@ -162,7 +155,7 @@ def _reject_unknown(kind: str, names: Collection[str], valid_names: Collection[s
 
 def _prompt_for_sites() -> tuple[list[str], list[str]]:
     """Returns (sites, languages). Any word that is not a language code counts as a site name."""
-    spiders = _builtin_spiders()
+    spiders = scan_sites(project.SITES).news_spiders
     codes = sorted({spider.language for spider in spiders.values()})
     question = f"Which sites? Enter names or languages ({', '.join(codes)}), or nothing for all"
     words = typer.prompt(question, default="", show_default=False, err=True).replace(",", " ").lower().split()

@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from aggregator.cli.arguments.names import PersonLookup
-from aggregator.cli.events.list import list_events, rebuild
+from aggregator.cli.events.list import rebuild, show_events
 from aggregator.cli.events.show import show_event
 from aggregator.cli.terminal.output import print_lines
 from aggregator.clusters.jsonl import assign_lines
@@ -17,7 +17,7 @@ from aggregator.errors import BadInput
 from aggregator.people import Tagger
 
 app = typer.Typer(name="clusters", no_args_is_help=True)
-app.command("list")(list_events)
+app.command("list")(show_events)
 app.command("show")(show_event)
 app.command("rebuild")(rebuild)
 

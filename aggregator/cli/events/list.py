@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 import typer
 from rich.text import Text
 
-from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sites, Until
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
@@ -20,14 +20,11 @@ from aggregator.cli.terminal.formatting import (
 from aggregator.cli.terminal.output import print_lines, print_message, spinner, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
-from aggregator.index.query.nodes import all_of
-from aggregator.index.query.periods import find_period, is_long
 from aggregator.model import Cluster, to_dict
-from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, load_cluster_under, regroup
+from aggregator.search.analytics.hot_clusters import load_cluster, regroup
+from aggregator.search.event_lists import ChosenEvents, list_events, looks_back
 from aggregator.search.ranking.caveat_reading import read_caveats_by_id
 from aggregator.search.ranking.caveats import Caveats
-from aggregator.search.ranking.events import NOT_WITHDRAWN, find_top_event_ids
-from aggregator.search.ranking.past.order import find_top_headlines
 from aggregator.search.sites import load_site_names
 from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
@@ -37,7 +34,7 @@ MAX_LIMIT = 200
 MAX_PEOPLE = 3  # listed per event
 
 
-def list_events(
+def show_events(
     celebrities: Celebrities = None,
     sites: Sites = None,
     since: Since = None,
@@ -59,23 +56,20 @@ def list_events(
         aggregator clusters list --celebrity "Kim Kardashian" --format jsonl --limit 100
     """
     config = Config.load()
-    clock = Clock.of(config.timezone)
     selection = Selection(celebrities or (), sites or (), since=since, until=until)
+    is_for_reader = output_format == "table" and sys.stdout.isatty()
+    order = "top" if sort == "weight" and is_for_reader else sort
     with open_project_index(config) as index:
-        names = PersonLookup(config)
-        query = selection.to_query(names, clock, index)
-        may_look_back = sort == "top" or (output_format == "table" and sys.stdout.isatty())
-        is_past = sort != "heat" and may_look_back and is_long(find_period(query), clock.now)
-        if sort == "heat":
-            events = find_hottest(index, all_of(query, NOT_WITHDRAWN), clock.now, limit)
-        elif is_past:
-            headlines = list(find_top_headlines(index, query, names.gazetteer, limit).values())
-            events = tuple(filter(None, (load_cluster_under(index, story, clock.now) for story in headlines)))
-        else:
-            ids = find_top_event_ids(index, query, clock.now, names.gazetteer, limit)
-            events = tuple(filter(None, (load_cluster(index, id, clock.now) for id in ids)))
+        context = make_context(config, index)
+        clock = context.now()
+
+        def load(chosen: ChosenEvents) -> Iterator[Cluster | None]:
+            return (load_cluster(index, id, clock.now, shown) for id, shown in chosen.items())
+
+        query = selection.to_query(context)
+        events = list_events(context, query, order, limit, load)
         shown_ids = [event.headline_id for event in events if output_format == "table"]
-        caveats = read_caveats_by_id(index, shown_ids, is_past=is_past)
+        caveats = read_caveats_by_id(index, shown_ids, is_past=looks_back(context, query, order))
         outlets = load_site_names(index)
         hints = [] if events else list(selection.explain_no_results(index, config))
     if output_format == "table":
@@ -97,9 +91,8 @@ def rebuild(since: Since = None, until: Until = None) -> None:
         aggregator clusters rebuild --since "1 month ago"
     """
     config = Config.load()
-    clock = Clock.of(config.timezone)
     with open_project_index(config) as index, spinner("clustering stories"):
-        query = Selection(since=since, until=until).to_query(PersonLookup(config), clock, index)
+        query = Selection(since=since, until=until).to_query(make_context(config, index))
         total, moved = regroup(index, query)
     print_message(f"{pluralize(total, 'story', 'stories')} read, {moved} moved to another event")
 

@@ -6,7 +6,7 @@ from typing import Annotated
 import typer
 from rich.text import Text
 
-from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sites, Until
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
@@ -56,16 +56,16 @@ def list_threads(
         aggregator threads list --celebrity "Kim Kardashian" --format jsonl
     """
     config = Config.load()
-    clock = Clock.of(config.timezone)
     selection = Selection(celebrities or (), sites or (), since=since, until=until)
     with open_project_index(config) as index:
-        threads = find_threads(index, selection.to_query(PersonLookup(config), clock, index), limit)
+        context = make_context(config, index)
+        threads = find_threads(index, selection.to_query(context), limit)
         outlets = load_site_names(index)
         shown_ids = [thread.main_event.headline_id for thread in threads if output_format == "table"]
         caveats = read_caveats_by_id(index, shown_ids)
     if output_format == "table":
         for thread in threads:
-            _print_heading(thread, caveats, outlets, clock)
+            _print_heading(thread, caveats, outlets, context.now())
             print_indented(stdout_console(), Text(f"aggregator threads show {thread.id}\n", "green"))
     else:
         print_lines(jsonlines.dump(to_dict(thread)) for thread in threads)

@@ -4,6 +4,7 @@ from typing import Annotated
 
 import typer
 
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import ListFormat, PersonName, Since, Until
 from aggregator.cli.arguments.project_index import open_project_index
@@ -15,9 +16,9 @@ from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.operations import AddCompanions
 from aggregator.search.analytics.companions import Companion, CompanionReport, find_companions, frequent_companions
+from aggregator.search.context import SearchContext
 from aggregator.utils import jsonlines
 from aggregator.utils.counts import sparkline
-from aggregator.utils.days import Clock
 
 MAX_LIMIT = 200
 
@@ -47,45 +48,48 @@ def list_companions(
         aggregator people with "Michelle Williams" --note
     """
     config = Config.load()
-    clock, names = Clock.of(config.timezone), PersonLookup(config)
+    names = PersonLookup(config)
     name = " ".join(name_words)
     people = names.require_people(name)
     with open_project_index(config) as index:
+        context = make_context(config, index, names.gazetteer)
+        clock = context.now()
         result = find_companions(index, names.require_ids(name), clock, parse_date_range(since, until, clock), limit)
     if output_format != "table":
-        print_lines(jsonlines.dump(_to_json(companion, result, names)) for companion in result.companions)
+        print_lines(jsonlines.dump(_to_json(companion, result, context)) for companion in result.companions)
     elif result.companions:
-        _print_table(result, names, clock)
+        _print_table(result, context)
     subjects = " and ".join(person.name for person in people)
     print_message(f"{pluralize(result.stories, 'story', 'stories')} with {subjects}")
     if save_links:
-        _save_links(names.require_one(name).id, result, names)
+        _save_links(names.require_one(name).id, result, context)
 
 
-def _save_links(person_id: str, result: CompanionReport, names: PersonLookup) -> None:
-    frequent = tuple(other_id for other_id in frequent_companions(result) if other_id in names.gazetteer.entries)
+def _save_links(person_id: str, result: CompanionReport, context: SearchContext) -> None:
+    frequent = tuple(other_id for other_id in frequent_companions(result) if other_id in context.gazetteer.entries)
     if frequent:
         apply_change(AddCompanions(person_id, frequent), "seen together")
     else:
         print_message("nobody appears with this person often enough to be recorded")
 
 
-def _to_json(companion: Companion, result: CompanionReport, names: PersonLookup) -> dict[str, object]:
+def _to_json(companion: Companion, result: CompanionReport, context: SearchContext) -> dict[str, object]:
     counts_by_period = dict(zip(result.periods.names, companion.over, strict=True))
     return {
         "id": companion.id,
-        "name": names.display_name(companion.id),
+        "name": context.person_name(companion.id),
         **to_dict(companion),
         "over": counts_by_period,
     }
 
 
-def _print_table(result: CompanionReport, names: PersonLookup, clock: Clock) -> None:
+def _print_table(result: CompanionReport, context: SearchContext) -> None:
+    clock = context.now()
     table = make_table("person", "stories", "share", "earliest", "latest", "trend", "")
     for companion in result.companions:
         add_row(
             table,
-            names.display_name(companion.id),
+            context.person_name(companion.id),
             str(companion.stories),
             f"{companion.share:.0%}",
             format_day(companion.first, clock),

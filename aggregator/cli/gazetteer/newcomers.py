@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 import typer
 from rich.text import Text
 
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.names import MAX_NAME_CHARS, PersonLookup
 from aggregator.cli.arguments.options import ListFormat
 from aggregator.cli.arguments.project_index import open_project_index
@@ -19,8 +20,8 @@ from aggregator.errors import BadGazetteer, BadInput
 from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.search.analytics.newcomers import Proposal, Proposals, reason
+from aggregator.search.context import SearchContext
 from aggregator.utils import jsonlines
-from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize
 
 MAX_LIMIT = 1000
@@ -57,9 +58,10 @@ def review_newcomers(
     if decisions > 1 or (decisions and not name):
         raise BadInput("pass one NAME with only one of --accept, --alias-of PERSON and --reject")
     config = Config.load()
-    clock, names = Clock.of(config.timezone), PersonLookup(config)
+    names = PersonLookup(config)
     with open_project_index(config) as index:
-        all_proposals = Proposals(index, names.gazetteer)
+        context = make_context(config, index, names.gazetteer)
+        all_proposals = Proposals(index, context.gazetteer)
         proposals = [_require_proposal(all_proposals, name)] if name else list(islice(all_proposals, limit))
     if decisions:
         if alias_of:
@@ -70,11 +72,11 @@ def review_newcomers(
     elif output_format != "table":
         print_lines(jsonlines.dump(to_dict(proposal)) for proposal in proposals)
     elif not name and is_terminal():
-        _review_interactively(proposals, names, clock)
+        _review_interactively(proposals, context)
         return
     else:
         for proposal in proposals:
-            _print_proposal(proposal, names, clock)
+            _print_proposal(proposal, context)
     if not name:
         print_message(f"{pluralize(len(proposals), 'name')} to review")
 
@@ -84,13 +86,13 @@ def is_terminal() -> bool:
     return sys.stdin.isatty() and sys.stdout.isatty()
 
 
-def _review_interactively(proposals: Iterable[Proposal], names: PersonLookup, clock: Clock) -> None:
+def _review_interactively(proposals: Iterable[Proposal], context: SearchContext) -> None:
     has_changes = False
     for proposal in proposals:
-        _print_proposal(proposal, names, clock)
+        _print_proposal(proposal, context)
         actions = {"a": "add", "n": "not a person", "s": "skip", "q": "quit"}
         if proposal.guess:
-            actions["k"] = f"known as {names.display_name(proposal.guess.person)}"
+            actions["k"] = f"known as {context.person_name(proposal.guess.person)}"
         print_message(", ".join(f"{key}: {action}" for key, action in actions.items()))
         key = _wait_for_key(actions)
         if key == "q":
@@ -132,15 +134,16 @@ def _require_proposal(proposals: Proposals, name: str) -> Proposal:
     return proposal
 
 
-def _print_proposal(proposal: Proposal, names: PersonLookup, clock: Clock) -> None:
+def _print_proposal(proposal: Proposal, context: SearchContext) -> None:
+    clock = context.now()
     stories = f"{pluralize(proposal.stories, 'story', 'stories')} ({proposal.about} about)"
     period = f"{format_day(proposal.first, clock)} to {format_day(proposal.last, clock)}"
     lines = [(f"{stories}, {', '.join(proposal.outlets)}, {period}", "")]
     if proposal.people:
-        lines.append((f"with {', '.join(map(names.display_name, proposal.people))}", "cyan"))
+        lines.append((f"with {', '.join(map(context.person_name, proposal.people))}", "cyan"))
     if proposal.guess:
-        lines.append((f"perhaps {names.display_name(proposal.guess.person)}: {proposal.guess.why}", "yellow"))
-    lines += [(f"{context.site}: {context.text}", "dim") for context in proposal.contexts]
+        lines.append((f"perhaps {context.person_name(proposal.guess.person)}: {proposal.guess.why}", "yellow"))
+    lines += [(f"{passage.site}: {passage.text}", "dim") for passage in proposal.contexts]
     console = stdout_console()
     console.print(Text(sanitize(proposal.name), "bold"))
     for line, style in lines:

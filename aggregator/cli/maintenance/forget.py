@@ -18,6 +18,7 @@ from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_
 from aggregator.cli.terminal.scan_progress import show_scans
 from aggregator.config import Config
 from aggregator.crawl.launch import site_names
+from aggregator.crawl.specs.project_sites import list_site_domains
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
 from aggregator.index.query.nodes import Exact
@@ -30,7 +31,6 @@ from aggregator.operations.takedown.unfinished import (
     format_finishing_command,
     list_abandoned,
 )
-from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.pipeline.takedowns.target import unblock_pages
 from aggregator.utils import urls
 from aggregator.utils.days import Clock

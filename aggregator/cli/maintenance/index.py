@@ -13,9 +13,9 @@ from aggregator.cli.terminal import log
 from aggregator.cli.terminal.formatting import format_size, pluralize
 from aggregator.cli.terminal.output import print_lines, print_message, spinner
 from aggregator.config import Config
+from aggregator.crawl.specs.project_sites import list_site_domains
 from aggregator.index import maintenance, open_configured_index
 from aggregator.operations.importing.importer import import_files as import_stories
-from aggregator.pipeline.project_sites import list_site_domains
 from aggregator.pipeline.takedowns.target import repeat_site_takedowns
 from aggregator.pipeline.workers.pool import worker_template
 from aggregator.utils.printable import sanitize

@@ -18,9 +18,9 @@ from aggregator.index import open_configured_index
 from aggregator.pipeline.archive import quarantine, runs
 from aggregator.pipeline.archive.quarantine import QuarantinedPage
 from aggregator.pipeline.archive.runs import QUARANTINE
-from aggregator.pipeline.reprocess.replay import replay as replay_files
 from aggregator.pipeline.stats.history import end_empty_quarantines
 from aggregator.reading import charset
+from aggregator.runs import replay as replay_files
 from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize

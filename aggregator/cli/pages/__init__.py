@@ -1,0 +1,1 @@
+"""The commands that read single pages without storing them."""

@@ -140,19 +140,19 @@ def _read_bytes(source: str, max_bytes: int) -> bytes:
 
 def _fetch_pages(config: Config, urls: Sequence[str]) -> dict[str, PageInput]:
     """Fetch the URLs as a crawl does. A page that cannot be fetched has an error instead."""
-    from aggregator.crawl.pages import single_fetch as visit  # imports Scrapy
+    from aggregator.crawl.pages import single_fetch  # imports Scrapy
 
     pages = {url: PageInput(url, url, None, "not fetched: interrupted") for url in urls}
 
-    async def fetch_one(fetch: visit.FetchPage, url: str) -> None:
+    async def fetch_one(fetch: single_fetch.FetchPage, url: str) -> None:
         try:
             pages[url] = PageInput(url, url, await fetch(url))
-        except visit.PageUnavailable as error:
+        except single_fetch.PageUnavailable as error:
             pages[url] = PageInput(url, url, None, f"not fetched: {error} {url}")
 
-    async def fetch_all(fetch: visit.FetchPage) -> None:
+    async def fetch_all(fetch: single_fetch.FetchPage) -> None:
         await asyncio.gather(*(fetch_one(fetch, url) for url in pages))
 
     log.start(Console(stderr=True), config.log_level)
-    visit.run_visits(config, [fetch_all])
+    single_fetch.run_visits(config, [fetch_all])
     return pages

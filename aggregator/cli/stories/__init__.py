@@ -1,0 +1,1 @@
+"""The commands that search, show, correct and export stories, and that print digests and reports."""

@@ -7,20 +7,19 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import BinaryIO
 
-from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.project_index import open_project_index
-from aggregator.cli.arguments.selection import make_query_lookup
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.index import Index, Search, open_index
+from aggregator.index import Search, open_index
 from aggregator.people import Tagger
-from aggregator.search import Searcher, SearchRequest
+from aggregator.search import SearchRequest
 from aggregator.search.batch import index_stories, read_queries
+from aggregator.search.context import SearchContext
 from aggregator.search.results import SortOrder
 from aggregator.utils import jsonlines
 from aggregator.utils.counts import pluralize
-from aggregator.utils.days import Clock
 
 STDIN = "-"
 
@@ -32,16 +31,14 @@ def run_queries(
 
     Raises BadInput if a file cannot be read.
     """
-    names, clock = PersonLookup(config), Clock.of(config.timezone)
-    with _open_target_index(config, names, stories_file) as index, _open_input(queries_file, "--queries") as file:
-        searcher = Searcher(index, lambda: names.gazetteer, make_query_lookup(names, clock), clock.now)
+    with _open_context(config, stories_file) as context, _open_input(queries_file, "--queries") as file:
         for request in read_queries(jsonlines.load(file)):
             if request.error:
                 print_lines([jsonlines.dump({"qid": request.qid, "ids": [], "error": request.error})])
                 continue
             try:
                 question = SearchRequest(request.query, search).sorted_by(order or search.sort)
-                hits = searcher.find(question).response.hits
+                hits = context.searcher.find(question).response.hits
             except BadInput as error:
                 print_lines([jsonlines.dump({"qid": request.qid, "ids": [], "error": str(error)})])
                 continue
@@ -49,22 +46,23 @@ def run_queries(
 
 
 @contextmanager
-def _open_target_index(config: Config, names: PersonLookup, stories_file: str | None) -> Iterator[Index]:
-    """The project's index or, if a file is given, a temporary index of its stories."""
+def _open_context(config: Config, stories_file: str | None) -> Iterator[SearchContext]:
+    """A context with the project's index or, if a file is given, with a temporary index of its stories."""
     if stories_file is None:
         with open_project_index(config) as index:
-            yield index
+            yield make_context(config, index)
         return
     with (
         tempfile.TemporaryDirectory() as folder,
         _open_input(stories_file, "--from-jsonl") as file,
         closing(open_index(f"embedded:{Path(folder) / 'index'}")) as index,
     ):
-        count, errors = index_stories(index, jsonlines.load(file), Tagger(names.gazetteer))
+        context = make_context(config, index)
+        count, errors = index_stories(index, jsonlines.load(file), Tagger(context.gazetteer))
         for error in errors:
             print_message(f"skipped: {error}")
         print_message(pluralize(count, "story", "stories", separator=""))
-        yield index
+        yield context
 
 
 def _open_input(name: str, option: str) -> BinaryIO:

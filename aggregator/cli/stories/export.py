@@ -10,7 +10,7 @@ from typing import Annotated, Literal, get_args
 
 import typer
 
-from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.options import Celebrities, Since, Sites, Until, Yes
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
@@ -21,7 +21,7 @@ from aggregator.errors import BadInput
 from aggregator.model import Story
 from aggregator.pipeline import exports
 from aggregator.pipeline.change_folder import write_changes
-from aggregator.utils.days import Clock, parse_iso_datetime
+from aggregator.utils.days import parse_iso_datetime
 from aggregator.utils.files import GZIP_SUFFIX, save
 from aggregator.utils.spreadsheet import MAX_CELL_CHARS, build_workbook
 
@@ -91,7 +91,7 @@ def export_stories(
     output_format = output_format or _format_from_extension(out)
     config = Config.load()
     with open_project_index(config) as index:
-        query = selection.to_query(PersonLookup(config), Clock.of(config.timezone), index)
+        query = selection.to_query(make_context(config, index))
         is_table = output_format not in ("jsonl", "json")  # whose columns must be known before its first row
         has_custom = is_table and any(fields.get("custom") for fields in index.scan_fields(query, ["custom"]))
         stories = StoryCounter(index.scan(query))
@@ -124,7 +124,7 @@ def _export_changes(selection: Selection, folder: Path, output_format: ExportFor
             progress.close()  # the spinner would overwrite the question
             ask_confirmation(question, assume_yes)
 
-        query = selection.to_query(PersonLookup(config), Clock.of(config.timezone), index)
+        query = selection.to_query(make_context(config, index))
         progress.enter_context(spinner("comparing stories"))
         file = write_changes(index, query, folder, output_format, confirm)
     print_message(f"wrote {file.path}: {file.stories:,} new or changed, {file.deleted:,} deleted")

@@ -3,22 +3,22 @@
 from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 
-from aggregator.cli.arguments.names import PersonLookup
 from aggregator.index import IndexResponse
 from aggregator.index.base import FacetField
+from aggregator.search.context import SearchContext
 from aggregator.search.lookup import outlet_name
 from aggregator.utils.printable import sanitize
 
 
 def format_facets(
-    answer: IndexResponse, names: PersonLookup, outlets: Mapping[str, str] = MappingProxyType({})
+    answer: IndexResponse, context: SearchContext, outlets: Mapping[str, str] = MappingProxyType({})
 ) -> Iterator[str]:
     """One line per facet that has counts. The ids of people and outlets are replaced by their names."""
     names_in_hits = {person.id: person.name for hit in answer.hits for person in hit.story.people}
 
     def display_value(field: FacetField, value: str) -> str:
         if field == "celebrity":
-            return names_in_hits.get(value) or names.display_name(value)
+            return names_in_hits.get(value) or context.person_name(value)
         if field == "site":
             return outlets.get(value, value)
         return outlet_name(value) if field == "cites" else value

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.project_index import empty_index_hint
 from aggregator.cli.arguments.selection import Selection, parse_date_range
 from aggregator.cli.stories.facets import format_facets
@@ -11,13 +10,13 @@ from aggregator.cli.stories.over_time import print_histogram
 from aggregator.cli.stories.results import format_near_matches, format_total, print_results
 from aggregator.cli.stories.search_options import SearchFormat
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
-from aggregator.config import Config
 from aggregator.index import Hit, Index, Search
 from aggregator.index.query.nodes import Between, Everything, Words
 from aggregator.index.query.periods import find_period
 from aggregator.pipeline import exports
 from aggregator.search import SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
+from aggregator.search.context import SearchContext
 from aggregator.search.explanations import Reasons, explain_scores
 from aggregator.search.lookup import NEAREST, build_describer
 from aggregator.search.offers import offer_names
@@ -34,10 +33,7 @@ MAX_PEOPLE_IN_NOTE = 6
 class SearchPrinter:
     """Prints one search. over: count the matches per this unit instead of listing them."""
 
-    index: Index
-    config: Config
-    clock: Clock
-    names: PersonLookup
+    context: SearchContext
     selection: Selection
     output_format: SearchFormat
     over: Unit | None
@@ -45,8 +41,8 @@ class SearchPrinter:
 
     def print_all(self, request: SearchRequest, result: SearchResult, advice: Sequence[str]) -> None:
         """Print the notes and the advice, then the stories or their counts, and hints if there are none."""
-        index, clock, names = self.index, self.clock, self.names
-        for note in (*_query_notes(result, clock, names, index), *advice):
+        index, clock = self.context.index, self.context.now()
+        for note in (*_query_notes(result, self.context), *advice):
             print_message(f"note: {note}")
         shown_hits = result.near.response.hits if result.near else result.response.hits
         listed = [hit.story for hit in shown_hits if self.output_format == "table"]
@@ -58,7 +54,7 @@ class SearchPrinter:
             self._print_counts(result.search, self.over)
         else:
             reasons = explain_scores(index, result) if self.explains else {}
-            _print_result(result, self.output_format, clock, names, reasons, outlets, caveats)
+            _print_result(result, self.output_format, self.context, reasons, outlets, caveats)
         if not result.response.total:
             for line in self._explain_no_results(request.text, result, has_advice=bool(advice)):
                 print_message(line)
@@ -67,15 +63,17 @@ class SearchPrinter:
                 print_message(line)
 
     def _print_counts(self, search: Search, unit: Unit) -> None:
-        date_range = parse_date_range(self.selection.since, self.selection.until, self.clock)
-        print_histogram(self.index, search.query, self.clock, unit, date_range, self.output_format, search.stand_ins)
+        index, clock = self.context.index, self.context.now()
+        date_range = parse_date_range(self.selection.since, self.selection.until, clock)
+        print_histogram(index, search.query, clock, unit, date_range, self.output_format, search.stand_ins)
 
     def _explain_no_results(self, query: str, result: SearchResult, *, has_advice: bool) -> Iterator[str]:
-        if hint := empty_index_hint(self.index, self.config):
+        index, clock = self.context.index, self.context.now()
+        if hint := empty_index_hint(index, self.context.config):
             yield hint
             return
-        yield from self.selection.describe_search(self.index, query)
-        if hint := _describe_early_period(self.index, result, self.clock):
+        yield from self.selection.describe_search(index, query)
+        if hint := _describe_early_period(index, result, clock):
             yield hint
             has_advice = True
         if not query.strip() or result.untagged:
@@ -86,12 +84,12 @@ class SearchPrinter:
                 "`aggregator stats` lists who is in the index"
             )
         elif not has_advice:
-            if "site:" not in query and (similar := offer_names(query, self.names.gazetteer, self.index, NEAREST)):
+            if "site:" not in query and (similar := offer_names(query, self.context.gazetteer, index, NEAREST)):
                 yield f"celebrities with a similar name: {', '.join(similar)}; search with --celebrity NAME"
             yield "try fewer words, a prefix such as divor*, or a fuzzy word such as kardashain~"
 
 
-def _query_notes(result: SearchResult, clock: Clock, names: PersonLookup, index: Index) -> Iterator[str]:
+def _query_notes(result: SearchResult, context: SearchContext) -> Iterator[str]:
     """How the query was interpreted: the aliases in it, any warnings, and a paraphrase if it is not just words."""
     for alias in result.interpretation.names:
         people = [name for _, name in alias.people]
@@ -102,14 +100,14 @@ def _query_notes(result: SearchResult, clock: Clock, names: PersonLookup, index:
             yield f"{alias.text!r} is {listed}; use --literal to search for the words only."
     yield from result.notes
     if not isinstance(result.parsed, Words | Everything):
-        yield build_describer(clock, names.display_name, index).sentence(result.parsed, result.interpretation.names)
+        describer = build_describer(context.now(), context.person_name, context.index)
+        yield describer.sentence(result.parsed, result.interpretation.names)
 
 
 def _print_result(
     result: SearchResult,
     output_format: SearchFormat,
-    clock: Clock,
-    names: PersonLookup,
+    context: SearchContext,
     reasons: Mapping[str, Reasons],
     outlets: Mapping[str, str],
     caveats: Mapping[str, Caveats],
@@ -118,7 +116,7 @@ def _print_result(
         has_people = result.person_ids or result.interpretation.unlisted
         if has_people and result.search.sort == "newest" and result.response.total > 1:
             print_message("note: Newest first. Use --sort relevance to see the person's own news first.")
-        print_results(result, clock, names, reasons, outlets, caveats=caveats)
+        print_results(result, context, reasons, outlets, caveats=caveats)
         return
     if output_format == "json":
         print_lines([jsonlines.dump(_result_to_json(result, reasons))])
@@ -128,7 +126,7 @@ def _print_result(
         write_stdout(exports.json_lines(stories))
     else:
         write_stdout(exports.csv_lines(stories, has_custom=any(story.custom for story in stories)))
-    for line in format_facets(result.response, names):
+    for line in format_facets(result.response, context):
         print_message(line)
     print_message(format_total(result.response))
 

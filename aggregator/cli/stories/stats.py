@@ -5,7 +5,7 @@ from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.options import DetailFormat
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.stories.facets import format_facets
@@ -20,8 +20,8 @@ from aggregator.operations.health.disk import forecast_disk
 from aggregator.people.gazetteer.version import describe_version, version
 from aggregator.pipeline.archive import runs as archive
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
+from aggregator.search.context import SearchContext
 from aggregator.utils import jsonlines
-from aggregator.utils.days import Clock
 
 
 def show_stats(
@@ -42,8 +42,8 @@ def show_stats(
         aggregator stats --runs 100 --format json
     """
     config = Config.load()
-    names = PersonLookup(config)
     with open_project_index(config) as index:
+        context = make_context(config, index)
         counts = index.counts()
         disk = forecast_disk(config, index, datetime.now(UTC))
         answer = index.search(Search(sort="newest", limit=1, deduplicated=False, facets=("site", "celebrity")))
@@ -60,30 +60,30 @@ def show_stats(
                 **run_counts,
                 "runs": [{"run": run, "part": state} for run, state in recent_runs],
             },
-            "gazetteer": {"people": len(names.gazetteer.entries), "version": version(names.gazetteer)},
+            "gazetteer": {"people": len(context.gazetteer.entries), "version": version(context.gazetteer)},
             "disk": to_dict(disk),
         }
         print_lines([jsonlines.dump(fields)])
         return
-    _print_index_stats(config, counts, answer, names)
+    _print_index_stats(counts, answer, context)
     run_summary = ", ".join(f"{count} {state}" for state, count in run_counts.items())
     print_lines([f"archive {config.archive_dir}: runs {run_summary}, {format_size(archive_bytes)}"])
     print_lines(f"  {run}  {state}" for run, state in recent_runs)
     print_lines([f"disk {disk.folder}: {disk.describe()}"])
-    print_lines([f"gazetteer {describe_version(names.gazetteer)}"])
+    print_lines([f"gazetteer {describe_version(context.gazetteer)}"])
 
 
-def _print_index_stats(config: Config, counts: IndexCounts, answer: IndexResponse, names: PersonLookup) -> None:
+def _print_index_stats(counts: IndexCounts, answer: IndexResponse, context: SearchContext) -> None:
     fields = {
         "stories": str(counts.stories),
         "duplicates": str(counts.duplicates),
         "known URLs": str(counts.pages),
         "sites": str(counts.sites),
-        "newest": format_time(counts.newest, Clock.of(config.timezone)),
+        "newest": format_time(counts.newest, context.now()),
         "size": format_size(counts.size_bytes),
     }
     console = stdout_console()
-    console.print(f"index {without_credentials(config.index)}")
+    console.print(f"index {without_credentials(context.config.index)}")
     console.print(field_table(fields.items()))
-    for line in format_facets(answer, names):
+    for line in format_facets(answer, context):
         console.print(line)

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.options import ListFormat
 from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
 from aggregator.cli.terminal.formatting import add_row, make_table
@@ -16,8 +16,8 @@ from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.people.facts import is_listed
 from aggregator.search.analytics.trending import Trending, find_trending
+from aggregator.search.context import SearchContext
 from aggregator.utils import jsonlines
-from aggregator.utils.days import Clock
 
 MAX_LIMIT = 100  # the analysis compares no more celebrities than this
 
@@ -48,27 +48,28 @@ def show_trending(
         aggregator trending --hours 168 --days 84 --format jsonl
     """
     config = Config.load()
-    clock, names = Clock.of(config.timezone), PersonLookup(config)
     with open_project_index(config) as index:
+        context = make_context(config, index)
+        clock = context.now()
         window, past = timedelta(hours=hours), timedelta(days=days)
-        may_list = partial(is_listed, names.gazetteer, today=clock.now.date())
+        may_list = partial(is_listed, context.gazetteer, today=clock.now.date())
         trends = find_trending(index, clock.until(until), limit, window, past, is_listed=may_list)
         if not trends:
             print_message(empty_index_hint(index, config) or "nobody is in the news more than usual")
             return
     if output_format == "table":
-        _print_table(trends, names)
+        _print_table(trends, context)
     else:
-        print_lines(jsonlines.dump(_to_json(trend, names)) for trend in trends)
+        print_lines(jsonlines.dump(_to_json(trend, context)) for trend in trends)
 
 
-def _to_json(trend: Trending, names: PersonLookup) -> dict[str, object]:
-    return {"id": trend.id, "name": names.display_name(trend.id), **to_dict(trend), "lift": trend.lift}
+def _to_json(trend: Trending, context: SearchContext) -> dict[str, object]:
+    return {"id": trend.id, "name": context.person_name(trend.id), **to_dict(trend), "lift": trend.lift}
 
 
-def _print_table(trends: Iterable[Trending], names: PersonLookup) -> None:
+def _print_table(trends: Iterable[Trending], context: SearchContext) -> None:
     table = make_table("person", "stories", "expected", "ratio", "surprise")
     for trend in trends:
         figures = (f"{figure:.1f}" for figure in (trend.expected, trend.lift, trend.surprise))
-        add_row(table, names.display_name(trend.id), str(trend.stories), *figures)
+        add_row(table, context.person_name(trend.id), str(trend.stories), *figures)
     stdout_console().print(table)

@@ -1,0 +1,1 @@
+"""Formats results, progress and logs for the terminal."""

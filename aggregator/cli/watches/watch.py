@@ -182,10 +182,12 @@ def remove(name: WatchName) -> None:
 
 
 def _print_table(watches: Iterable[Watch], last_messages: Mapping[str, datetime], clock: Clock) -> None:
-    table = make_table("name", "query", "pace", "quiet", "last message", "to")
+    table = make_table("name", "query", "pace", "quiet", "last alert", "to")
     for watch in watches:
         pace = f"{watch.pace} (paused)" if watch.is_paused else watch.pace
-        last_message = format_time(last_messages[watch.name], clock) if watch.name in last_messages else "none yet"
+        last_message = "none yet" if watch.sends_alerts else "–"  # only the times of alerts are given
+        if watch.name in last_messages:
+            last_message = format_time(last_messages[watch.name], clock)
         channels = ", ".join(channel.display_name for channel in watch.parsed_channels)
         notes = ", ".join(filter(None, (watch.title, f"private to {watch.owner}" if watch.is_private else "")))
         add_row(

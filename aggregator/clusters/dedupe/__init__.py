@@ -1,1 +1,1 @@
-"""Deduplicates stored stories and assigns them to clusters. `aggregator.clusters` has the similarity measures."""
+"""Assigns the stored stories of an index to their originals, events and threads."""

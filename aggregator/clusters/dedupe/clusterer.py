@@ -16,8 +16,7 @@ from itertools import groupby, islice
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
-from aggregator.clusters.dedupe import event_corrections, window_file
-from aggregator.clusters.dedupe import window_log as change_log
+from aggregator.clusters.dedupe import event_corrections, window_file, window_log
 from aggregator.clusters.dedupe.assignments import Assignment, AssignmentStore, assignment_of
 from aggregator.clusters.dedupe.loaded_stories import LoadedStories
 from aggregator.clusters.dedupe.originals import CHUNK_SIZE, read_in_chunks
@@ -25,7 +24,6 @@ from aggregator.clusters.dedupe.thread_writer import ThreadWriter
 from aggregator.clusters.dedupe.window_file import EPOCH, WindowFile, delete_window_file
 from aggregator.clusters.threads.grouper import SPAN_DAYS, ThreadChanges
 from aggregator.clusters.window import MAX_SPAN
-from aggregator.index import reprints
 from aggregator.model import Story
 from aggregator.utils.store.entries import KeyValueStore, update_entry
 from aggregator.utils.store.lease import Lease, LeaseHeld, LeaseManager
@@ -36,7 +34,7 @@ BATCH_SIZE = 500  # pending stories per request
 MAX_LOADED_STORIES = 50_000  # in memory at once
 MAX_ADDED_STORIES = 10_000  # after this many new stories, the stories in memory are dropped
 LEASE_POLL_S = 0.05
-CACHE_MARKER = change_log.KIND  # the kind of the entry that has the week of the current term weights
+CACHE_MARKER = window_log.KIND  # the kind of the entry that has the week of the current term weights
 WEEK = window_file.WEEK
 SPAN = max(MAX_SPAN, timedelta(days=SPAN_DAYS))  # stories that are further apart are not compared
 
@@ -61,12 +59,20 @@ class _PendingChunk(NamedTuple):
 class Clusterer:
     """Assigns the pending stories of one open index. *assignments* must belong to the same index.
 
-    window_paths: the places where the window file may be. The first one that works is used.
+    *before_save* gets the pending stories and their new assignments, before these are saved. The window file is kept
+    at the first of *window_paths* that works.
     """
 
-    def __init__(self, index: ClusteredIndex, assignments: AssignmentStore, window_paths: Sequence[Path] = ()) -> None:
+    def __init__(
+        self,
+        index: ClusteredIndex,
+        assignments: AssignmentStore,
+        before_save: Callable[[Sequence[Story], Iterable[Assignment]], None],
+        window_paths: Sequence[Path] = (),
+    ) -> None:
         self._index = index
         self._assignments = assignments
+        self._before_save = before_save
         self._window_paths = window_paths
 
     def cluster_pending(self) -> None:
@@ -119,18 +125,18 @@ class Clusterer:
         yield
         after = {story.assignment.id: story for story in self._assignments.clustered(ids)}
         if changed := [id for id in after if after[id] != before.get(id)]:
-            change_log.record_change(self._index, changed)
+            window_log.record_change(self._index, changed)
 
     @contextmanager
     def moving(self, ids: Collection[str]) -> Iterator[None]:
         """Wrap a write that moves, overwrites or deletes these stories, and log them as changed."""
-        change_log.record_change(self._index, ids)  # in case this process is killed just after the write
+        window_log.record_change(self._index, ids)  # in case this process is killed just after the write
         yield
-        change_log.record_change(self._index, ids)
+        window_log.record_change(self._index, ids)
 
     def invalidate_caches(self) -> None:
         """Make the window files of all machines invalid, and delete this one's. See `Index.invalidate_caches`."""
-        change_log.clear_changes(self._index)
+        window_log.clear_changes(self._index)
         for path in self._window_paths:
             delete_window_file(path)
 
@@ -186,9 +192,9 @@ class Clusterer:
                 involved = [correction for correction in corrections if correction.involves(affected_ids)]
                 event_corrections.mark_due(self._index, involved)
                 event_corrections.mark_namesakes(self._index, corrections, stories)
-                reprints.pass_on_corrections(self._index, stories, assignments)
+                self._before_save(stories, assignments)
                 saved_ids = {assignment.id for assignment in assignments}.union(threads.threads)
-                changes = change_log.record_change(self._index, saved_ids)
+                changes = window_log.record_change(self._index, saved_ids)
                 writer.save(assignments, chunk.tokens, threads)
 
                 # The loaded stories already have our own change. One by another process is left to the next chunk,
@@ -199,7 +205,7 @@ class Clusterer:
 
     def _prepare_file(self, file: WindowFile, chunk: _PendingChunk) -> bool:
         """Bring the window file up to date, add the weeks that a chunk needs, and return whether it changed."""
-        has_changed = file.catch_up(change_log.read_changes(self._index), chunk.week)
+        has_changed = file.catch_up(window_log.read_changes(self._index), chunk.week)
         week_start = EPOCH + chunk.week * WEEK
         story_times = [story.time for story in chunk.stories]
         has_grown = file.add_weeks(_weeks_around([week_start, *story_times]))
@@ -271,7 +277,7 @@ def _affected_ids(assignments: Iterable[Assignment], changes: ThreadChanges) -> 
     return ids
 
 
-def _lacks_only_last_change(file: WindowFile, changes: change_log.Changes) -> bool:
+def _lacks_only_last_change(file: WindowFile, changes: window_log.Changes) -> bool:
     """Return whether the window file has applied every change of the log but the last."""
     tokens = list(changes)
     return len(tokens) >= 2 and tokens[-2] == file.state.token

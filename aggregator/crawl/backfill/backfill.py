@@ -1,4 +1,7 @@
-"""The backfill of one site: which of its sources are read, and in which order."""
+"""The backfill of one site: which of its sources are read, and in which order.
+
+A backfill keeps no state of its own. The links of one list are in memory, and the page log says which pages we have.
+"""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable
@@ -44,7 +47,7 @@ class Backfill:
         self._requests: asyncio.Queue[PageRecord | None] = asyncio.Queue()
         recorder = LinkRecorder(spider, run, self.report.began, dry_run=True)
         self._poller = SourcePoller(spider, run, recorder, self.report.began, unconditional=True)
-        self._lists = ListReader(spider, self._poller, self.pages.turns, self.report)
+        self._lists = ListReader(spider, self._poller, self.pages.turns, self._counts, self.report)
         self._sitemaps = SitemapTree(self._lists, self.pages, self.report)
         spider.crawler.signals.connect(self._note_stored, signals.item_scraped)
 

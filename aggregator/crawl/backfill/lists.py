@@ -22,8 +22,8 @@ from aggregator.crawl.discovery.site import Site, Source
 from aggregator.errors import AggregatorError
 from aggregator.fetch.reason_groups import LINK_FAULTS
 from aggregator.fetch.reasons import may_pass
-from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.backfill_report import BackfillReport
+from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.utils.urls import canonical, is_gallery_like, is_listing_like
 
 T = TypeVar("T")
@@ -59,11 +59,13 @@ class ListPage:
 class ListReader:
     """Reads the lists of one site. Its coroutines raise ListFailed, and what `TurnTaker.ensure_turn` raises."""
 
-    def __init__(self, spider: Site, poller: SourcePoller, turns: TurnTaker, report: BackfillReport) -> None:
+    def __init__(
+        self, spider: Site, poller: SourcePoller, turns: TurnTaker, counts: CrawlCounts, report: BackfillReport
+    ) -> None:
         self.poller = poller
         self.has_other_outlets = False  # a feed collects the stories of other outlets
         self._spider = spider
-        self._counts = Run.of(spider.crawler).counts_for(spider.name)
+        self._counts = counts
         self._turns = turns
         self._report = report
         self._failures_in_a_row = 0

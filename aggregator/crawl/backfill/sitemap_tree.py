@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from aggregator.crawl.backfill import sitemap_dates as periods
+from aggregator.crawl.backfill import sitemap_dates
 from aggregator.crawl.backfill.lists import ListFailed, ListReader
 from aggregator.crawl.backfill.pages import BackfillPages
 from aggregator.crawl.backfill.sitemap_dates import estimate_story_date, is_plainly_older
@@ -74,10 +74,10 @@ class SitemapTree:
         sitemaps = [link for link in sitemaps if _may_list_posts(link.url)]
         depth = parent.depth + 1 if parent else 0
         limit = parent.latest if parent else self._report.began
-        for series in periods.group_series(self._drop_stale_dates(sitemaps)):
+        for series in sitemap_dates.group_series(self._drop_stale_dates(sitemaps)):
             wanted, doubtful = [], []
-            dated_by_name = periods.date_series([Link(link.url) for link in series])
-            for link, by_name in zip(periods.date_series(series), dated_by_name, strict=True):
+            dated_by_name = sitemap_dates.date_series([Link(link.url) for link in series])
+            for link, by_name in zip(sitemap_dates.date_series(series), dated_by_name, strict=True):
                 latest = min(link.published or limit, limit)
                 sitemap = _Waiting(link.url, self._choose_source(link.url, parent), latest, depth)
                 if is_plainly_older(link.published, self._report.since):
@@ -163,7 +163,7 @@ class SitemapTree:
     async def _order_series(self, series: list[_Waiting]) -> list[_Waiting]:
         """Put the newer end first if no dates show it. WordPress adds sitemaps at the end, and others at the start."""
         dates = [sitemap.latest for sitemap in series]
-        if len(series) < 2 or not _are_alike(dates) or periods.has_date_in_url(series[-1].url):
+        if len(series) < 2 or not _are_alike(dates) or sitemap_dates.has_date_in_url(series[-1].url):
             return series[::-1]
         series = [replace(sitemap, latest=max(dates)) for sitemap in series]
         first, last = await self._sample_sitemap(series[0]), await self._sample_sitemap(series[-1])
@@ -189,7 +189,7 @@ class SitemapTree:
         """Return the further sitemaps and the stories that a sitemap lists. Raises ListFailed."""
         if sitemap.depth > MAX_DEPTH:
             raise ListFailed(f"it is more than {MAX_DEPTH} indexes deep")
-        series = periods.name_series(sitemap.url)
+        series = sitemap_dates.name_series(sitemap.url)
         share_without_section = self._lists.measure_share_without_section(sitemap.source)
         if share_without_section == 1 and self._out_of_scope_in_a_row[series] >= MAX_OUT_OF_SCOPE:
             return (), []
@@ -213,7 +213,7 @@ class SitemapTree:
 
     async def _fetch_links(self, links: list[Link], sitemap: _Waiting) -> None:
         """Fetch each crowd on its own, so that old posts that were saved again can't keep us from the others."""
-        series = periods.name_series(sitemap.url)
+        series = sitemap_dates.name_series(sitemap.url)
         for day, members in _split_off_crowds(links).items():
             limit = CROWD_SIZE if day and self._report.is_covered_by_feeds else MAX_OLD_IN_A_ROW
             await self._fetch_group(await self._order_links(members), (series, day), limit)
@@ -275,4 +275,4 @@ def _split_off_crowds(links: Sequence[Link]) -> dict[date | None, list[Link]]:
 
 def _are_alike(dates: Sequence[datetime]) -> bool:
     """Return whether dates say nothing about an order, as when they are the time at which a sitemap was made."""
-    return not dates or max(dates) - min(dates) < periods.ZONE_MARGIN
+    return not dates or max(dates) - min(dates) < sitemap_dates.ZONE_MARGIN

@@ -10,7 +10,7 @@ from aggregator.crawl.discovery.links import Link
 from aggregator.crawl.discovery.site import Site
 from aggregator.crawl.schedule.timing.history import MAX_CLOCK_SKEW
 from aggregator.model import PageRecord
-from aggregator.pipeline import backfill_pages as backfill
+from aggregator.pipeline import backfill_pages
 from aggregator.pipeline.run import Run
 from aggregator.utils.urls import canonical, strip_trackers
 
@@ -139,7 +139,7 @@ class LinkRecorder:
         if not record.is_history:
             return self._with_headline(record, link)
         is_in_feed = bool(link.headline or link.feed_url)
-        if record.dead or not backfill.may_be_news(record, link.published, self._now, is_in_feed=is_in_feed):
+        if record.dead or not backfill_pages.may_be_news(record, link.published, self._now, is_in_feed=is_in_feed):
             return record
         listed = self.new_record(record.url, link).listed
         due = replace(record, is_history=False, next_due=self._now, etag=None, last_modified=None, listed=listed)

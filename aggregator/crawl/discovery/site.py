@@ -9,12 +9,15 @@ from typing import Literal
 from urllib.parse import urlsplit
 
 from scrapy import Spider
+from scrapy.http import HtmlResponse
 
 from aggregator.config import Config
 from aggregator.crawl.discovery.credentials import authorization_headers, strip_credentials, with_credentials
 from aggregator.crawl.discovery.links import Link
 from aggregator.crawl.discovery.platforms import is_shared
 from aggregator.crawl.discovery.scope import Scope
+from aggregator.pipeline.item import Item
+from aggregator.pipeline.plain_spiders import NewsSpiderBase
 from aggregator.utils.suffixes import registered_domain
 from aggregator.utils.urls import find_domain, is_story_like, join_url, story_id
 
@@ -40,8 +43,8 @@ class Source:
         return story_id(self.url)[:8]
 
 
-class Site(Spider):
-    """A site, described only by the class attributes below.
+class Site(Spider, NewsSpiderBase):
+    """A site, described by the class attributes below and by `edit_item`.
 
     outlet: its exact name, as feed readers show it; may be empty.
     feed_title: the title of the feed that it was imported from. If the docstring gives no other name, the site is
@@ -105,6 +108,12 @@ class Site(Spider):
     @property
     def _feed_urls(self) -> list[str]:
         return [join_url("", url) or url for url in self.feeds]  # "feed://…" means http
+
+    def edit_item(self, item: Item, response: HtmlResponse) -> None:
+        """Override this to set fields of the story with selectors, as in `item["authors"] = ...`.
+
+        Your values win over the extracted ones. If a story has several numbered pages, *response* has them merged.
+        """
 
     def authorization(self, url: str) -> dict[str, str]:
         """The header with the user's password, if the spec has one for the host of this URL."""

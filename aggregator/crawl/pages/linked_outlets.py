@@ -6,12 +6,12 @@ from aggregator.crawl.discovery.entries import has_slug
 from aggregator.crawl.discovery.links import Link
 from aggregator.crawl.discovery.platforms import outlet_domain
 from aggregator.crawl.discovery.site import Site
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.errors import BLOCKED_STATUSES
 from aggregator.fetch.failures import Offline, RobotsForbidden
 from aggregator.model import Page, PageRecord
 from aggregator.pipeline import error_pages
 from aggregator.pipeline.foreign_pages import SiteFinder
-from aggregator.pipeline.spider_modules import load_working_spiders
 from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.utils.urls import story_id
 
@@ -59,5 +59,5 @@ class OtherOutlets:
 
     @cached_property
     def _finder(self) -> SiteFinder:
-        spiders = load_working_spiders(self._site.config.spider_modules)
+        spiders = scan_sites(self._site.config.spider_modules).spiders
         return SiteFinder(spiders[name] for name in sorted(spiders))

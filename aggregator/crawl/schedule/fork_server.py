@@ -1,7 +1,7 @@
 """Loads the program once, and forks a process for each scheduled job.
 
-Usage: python -m aggregator.crawl.schedule.fork_server PEOPLE_FILE [MODULE…], with a socket as standard input. The modules are
-imported in addition to PRELOADED. The scheduler's side is in `aggregator.crawl.schedule.forking`.
+Usage: python -m aggregator.crawl.schedule.fork_server PEOPLE_FILE [MODULE…], with a socket as standard input. The
+modules are imported in addition to PRELOADED. The scheduler's side is in `forking.py`.
 
 Three processes take part in a job:
 
@@ -47,18 +47,20 @@ PRELOADED = (  # what a job would spend most time importing; none of them instal
     "aggregator.cli.crawling.crawl",
     "aggregator.cli.services.job",
     "aggregator.clusters.dedupe.clusterer",
+    "aggregator.digest.job",
     "aggregator.fetch.addon",
     "aggregator.fetch.robots",
     "aggregator.fetch.transfer.handler",
+    "aggregator.index.embedded.index",
     "aggregator.operations.takedown.forget",
-    "aggregator.pipeline.processor",
+    "aggregator.item_processor",
     "aggregator.pipeline.read_stages",
-    "aggregator.operations.jobs.digests",
     "aggregator.search.analytics.hot_clusters",
     "aggregator.spiders.base",
     "aggregator.crawl.pages.paged_stories",
     "aggregator.stage",
     "aggregator.watch.checks",
+    "aggregator.watch.digest_series",
     "scrapy.core.downloader",
     "scrapy.crawler",
     "scrapy.downloadermiddlewares.httpcompression",

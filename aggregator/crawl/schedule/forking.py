@@ -1,4 +1,4 @@
-"""Starts jobs through `aggregator.crawl.schedule.fork_server`, because loading the program takes longer than most jobs."""
+"""Starts jobs through `fork_server.py`, because loading the program takes longer than most jobs."""
 
 import json
 import signal

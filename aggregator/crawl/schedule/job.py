@@ -7,6 +7,7 @@ from datetime import datetime
 from aggregator.config import Config
 
 CRAWL = "crawl "  # the name of a crawl job is this prefix and the name of its site
+MAINTENANCE_JOB_NAMES = ("heat", "alerts", "digest", "newcomers", "health", "retention", "compaction", "wikidata")
 # No alert goes out without the first job, and no incident without the second. So they go before all other jobs.
 ESSENTIAL_JOBS = ("alerts", "health")
 DEFAULT_JOBS = ("alerts", "digest", "newcomers", "health", "retention", "compaction")  # those that a new project runs

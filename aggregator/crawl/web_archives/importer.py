@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.config import Config, project
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.errors import BadInput
 from aggregator.fetch.download import DEFAULT_RETRIES, FileDownload, RetryPolicy
 from aggregator.model import Page
@@ -18,7 +19,6 @@ from aggregator.pipeline.archive.foreign import DamagedArchive, ForeignReader, S
 from aggregator.pipeline.foreign_pages import SiteFinder, decode_body
 from aggregator.pipeline.reprocess.replay import CONCURRENT_PAGES, Replay
 from aggregator.pipeline.run import Run
-from aggregator.pipeline.specs import load_spiders
 from aggregator.pipeline.stats.counts import CrawlCounts
 
 log = logging.getLogger(__name__)
@@ -45,6 +45,7 @@ class ArchiveReport:
 class ArchiveImporter:
     """Imports WARC and WACZ files as history.
 
+    run_class: opens the run of each file.
     sites: keep only the pages of these sites. By default, those of all the project's sites are kept.
     any_site: keep the other pages too, with their domain as the site.
     on_start: gets the report of a file before it is read. Another thread may then watch it change.
@@ -54,6 +55,7 @@ class ArchiveImporter:
     def __init__(
         self,
         config: Config,
+        run_class: type[Run],
         sites: Sequence[str] = (),
         *,
         any_site: bool = False,
@@ -61,8 +63,9 @@ class ArchiveImporter:
         retries: RetryPolicy = DEFAULT_RETRIES,
     ) -> None:
         project.activate()
-        spiders = load_spiders(config.spider_modules)
+        spiders = scan_sites(config.spider_modules, on_fault="raise").spiders
         self._config = config
+        self._run_class = run_class
         chosen_spiders = [spiders[name] for name in sites or spiders]
         self._finder = SiteFinder(chosen_spiders, any_site=any_site)
         self._on_start = on_start
@@ -77,10 +80,10 @@ class ArchiveImporter:
         """
         config = self._config
         reader = ForeignReader(self._finder.find, config.download_maxsize, config.archive_dir)
-        with self._open(source) as file, Run(config, is_crawl=False) as run, asyncio.Runner() as runner:
+        with self._open(source) as file, self._run_class(config, is_crawl=False) as run, asyncio.Runner() as runner:
             report = ArchiveReport(source, reader.counts, run.site_counts)
             self._on_start(report)
-            replay = Replay(run)
+            replay = Replay(run, scan_sites(config.spider_modules).spiders)
             try:
                 for pages in self._read_batches(reader.read(file), report):
                     runner.run(_import_pages(replay, pages))

@@ -1,1 +1,1 @@
-"""Turns a digest into messages for its recipients."""
+"""The parts with which a digest is sent: its messages, its recipients, and the logs of what has gone out."""

@@ -6,7 +6,7 @@ from aggregator.channels import ChatItem
 from aggregator.config.translation import gettext, in_quotes, with_colon
 from aggregator.digest import DigestEvent, Edition, ItemUpdate
 from aggregator.digest.arrangement import arrange
-from aggregator.digest.edition import later_of, updates_of
+from aggregator.digest.items import later_of, updates_of
 from aggregator.digest.parts import DigestPart, Naming, PartItem, lead_of
 from aggregator.digest.placeholder import translate_placeholders
 from aggregator.utils.printable import comparison_key, sanitize

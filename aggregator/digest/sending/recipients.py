@@ -1,12 +1,14 @@
-"""The mail addresses that editors have added to the general digest. They get it in addition to DIGEST_TO."""
+"""The recipients of the general digest: those in DIGEST_TO, and the mail addresses that editors have added."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from aggregator.channels import Channel
-from aggregator.errors import BadInput
+from aggregator.channels import Channel, parse_channel
+from aggregator.channels.address import unique_channels
+from aggregator.config import Config
+from aggregator.errors import AggregatorError, BadInput, BadSetting
 from aggregator.model import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 
@@ -32,6 +34,17 @@ class DigestRecipient:
 
     def is_at(self, channel: Channel) -> bool:
         return self.channel.is_same_mailbox(channel)
+
+
+def digest_channels(config: Config) -> tuple[Channel, ...]:
+    """Return the channels in DIGEST_TO. Raises BadSetting."""
+    try:
+        channels = tuple(unique_channels(map(parse_channel, config.digest_to)))
+    except AggregatorError as error:
+        raise BadSetting(f"DIGEST_TO: {error}") from error
+    if any(channel.kind == "feed" for channel in channels):
+        raise BadSetting("DIGEST_TO: only a watch can have a feed; use mail, a webhook or a folder")
+    return channels
 
 
 def load_recipients(store: KeyValueStore) -> list[DigestRecipient]:

@@ -25,6 +25,7 @@ class SnapshotFile:
         self.delete = self._storage.delete
 
         pages = self._storage.pages
+        self.get_pages = pages.get_pages
         self.scan_pages = pages.scan_pages
         self.put_pages = pages.put_pages
         self.delete_pages = pages.delete_pages

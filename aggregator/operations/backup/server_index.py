@@ -11,8 +11,9 @@ from aggregator.index import corrections
 from aggregator.index.base import Index
 from aggregator.index.copying import INTERNAL_KINDS, UNFINISHED_COPY, CopySteps, batches
 from aggregator.index.embedded.snapshot_file import SnapshotFile
+from aggregator.index.lost_stories import clear_loss, find_loss
 from aggregator.index.takedowns import TakedownCache, load_takedowns
-from aggregator.model import Story
+from aggregator.model import PageRecord, Story
 from aggregator.utils.files import report_write_errors
 from aggregator.utils.store import lease
 
@@ -89,10 +90,42 @@ def _fill_index(snapshot: SnapshotFile, name: str, index: Index, progress: Progr
     _apply_takedowns(snapshot, index)
     count = steps.copy_stories(snapshot.scan_stored(), snapshot.count_stories(), load_stories)
     steps.copy_pages()
+    if find_loss(index) and not find_loss(snapshot):
+        _fetch_lost_stories_again(snapshot, index)
+        clear_loss(index)
     steps.release_duplicates(steps.find_missing())
     index.refresh()
     index.delete_entry(UNFINISHED_COPY, name, marker.version)
     return RestoredStories(count, steps.list_errors())
+
+
+def _fetch_lost_stories_again(snapshot: SnapshotFile, index: Index) -> None:
+    """Make the pages due whose stories came after the backup, and were deleted although the page log was not.
+
+    Crawls would otherwise take them for stored, and the restored archive lacks them too.
+    """
+    index.refresh()
+    for records in batches(record for record in index.scan_pages(None) if record.story):
+        saved = snapshot.get_pages([record.url for record in records])
+        # If the backup's page log has a story that its index lacks, that story has expired.
+        later = [record for record, old in zip(records, saved, strict=True) if not old or old.story != record.story]
+        stories = index.get([record.story or "" for record in later])
+        lost = [record for record, story in zip(later, stories, strict=True) if story is None]
+        index.delete_pages([record.url for record in lost])  # a record that was fetched would win over the new one
+        index.put_pages([_as_unfetched(record) for record in lost])
+
+
+def _as_unfetched(record: PageRecord) -> PageRecord:
+    return PageRecord(
+        record.url,
+        record.site,
+        record.first_seen,
+        published=record.published,
+        listed=record.listed,
+        next_due=record.first_seen,
+        address=record.address,
+        is_history=record.is_history,
+    )
 
 
 def _with_later_decisions(stories: Sequence[Story], snapshot: SnapshotFile, index: Index) -> list[Story]:

@@ -44,9 +44,8 @@ class BackupSources:
     def walk(self) -> NamedFiles:
         """Yield the files of the project, the people, the digests and the archive."""
         yield from self._walk_tree("project", self._home)
-        people_file = self._config.people_file
-        for path in (people_file, record.journal_path(people_file), imported.imports_directory(people_file)):
-            part = "people" if path.parent == people_file.parent else "journal"
+        for path in _list_people_paths(self._config):
+            part = "people" if path.parent == self._config.people_file.parent else "journal"
             yield from self._walk_tree(f"{part}/{path.name}", path)
         yield from self._walk_tree("digests", self._config.digest_dir)
         yield from self._walk_archive()
@@ -94,11 +93,18 @@ class BackupSources:
         if real_path.is_relative_to(root):
             steps = (step for step in (real_path, *real_path.parents) if root in step.parents)
             return not any(map(self._is_skipped, steps))
-        if path.parent == self._home and path.name in (*project.PARTS, "spiders"):  # no crawl works without these
+        if path in map(Path.absolute, _list_people_paths(self._config)) and os.path.exists(path):
+            return False  # it is saved in its own part, wherever it is
+        if root == self._home and self._is_needed_to_run(path):
             self.missing[path] = "it is a link that leads out of the project"
         else:
             self.outside_links.add(path)
         return False
+
+    def _is_needed_to_run(self, path: Path) -> bool:
+        """Return whether a file or a folder is part of the project's code, without which no crawl may work."""
+        parts = (self._home / name for name in (*project.PARTS, "spiders"))
+        return path.suffix == ".py" or any(map(path.is_relative_to, parts))
 
     def _is_skipped(self, path: Path) -> bool:
         if path in self._own_parts or path.name in SKIPPED_NAMES or is_own_part_file(path):
@@ -124,6 +130,12 @@ class BackupSources:
             paths = runs.walk_files(folder)
         for path in paths:
             yield f"archive/{path.parent.name}/{path.name}", path
+
+
+def _list_people_paths(config: Config) -> tuple[Path, ...]:
+    """Return the people file, its journal and the folder of its imports."""
+    people_file = config.people_file
+    return people_file, record.journal_path(people_file), imported.imports_directory(people_file)
 
 
 def _list_data_paths(home: Path, config: Config) -> Iterator[Path]:

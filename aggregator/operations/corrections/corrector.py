@@ -11,8 +11,7 @@ from aggregator.clusters.dedupe.event_corrections import add_event_correction
 from aggregator.clusters.threads.records import read_pins
 from aggregator.config import Config
 from aggregator.errors import BadInput, IndexUnavailable
-from aggregator.index import Index, thread_corrections
-from aggregator.index import audit_log as change_log
+from aggregator.index import Index, audit_log, thread_corrections
 from aggregator.index.audit_log import LoggedChange
 from aggregator.index.corrections import add_correction, place_stories, remove_correction
 from aggregator.index.query.nodes import Exact, ExactField, any_of
@@ -117,17 +116,17 @@ class Corrector:
         thread = thread_corrections.move_event(self.index, event, thread)
         text = "Moved an event into a thread" if thread else "Took an event out of its thread"
         details = {"story": shown_story, "threads": [thread_before, thread], "events": [event], "unpinned": unpinned}
-        change = change_log.log_change(self.index, self.now, self.by, "event", text, details=details)
+        change = audit_log.log_change(self.index, self.now, self.by, "event", text, details=details)
         self._note_copies(change, self._publish(event_wide.follow_move(self.index, details)))
         return thread
 
     def log_journal_entry(self, entry: JournalEntry, text: str) -> LoggedChange:
         """Log a change of the gazetteer that this editor has made."""
-        return change_log.log_change(self.index, self.now, self.by, "person", text, details={"journal": entry.number})
+        return audit_log.log_change(self.index, self.now, self.by, "person", text, details={"journal": entry.number})
 
     def undo(self, change_id: str) -> LoggedChange:
         """Undo a correction, and return its entry in the log, marked as undone."""
-        change = change_log.get_change(self.index, change_id)
+        change = audit_log.get_change(self.index, change_id)
         if change is None or change.owner or not _is_correction(change):
             raise BadInput(f"There is no correction {change_id[:40]!r}; see the list of corrections")
         if change.undone:
@@ -147,7 +146,7 @@ class Corrector:
             story_ids = event_wide.follow_move(self.index, details)
         if "journal" in details:
             self._undo_journal_entry(details["journal"])
-        undone = change_log.save_change(self.index, replace(change, undone=self.now, undone_by=self.by))
+        undone = audit_log.save_change(self.index, replace(change, undone=self.now, undone_by=self.by))
         return self._note_copies(undone, self._publish([*details.get("stories", ()), *story_ids]))
 
     def _story(self, story_id: str) -> Story:
@@ -176,7 +175,7 @@ class Corrector:
         for each in story.corrections:
             is_same_person = (each.value or each.name) == (removal.value or removal.name)
             if each.kind == removal.kind and is_same_person and removal.occupation in ("", each.occupation):
-                change = change_log.get_change(self.index, each.id)
+                change = audit_log.get_change(self.index, each.id)
                 if change:
                     yield change
 
@@ -231,7 +230,7 @@ class Corrector:
             return undone
         copies = self._publish([story.id])
         text = "Showed a story again"
-        change = change_log.log_change(self.index, self.now, self.by, "story", text, details={"story": story.id})
+        change = audit_log.log_change(self.index, self.now, self.by, "story", text, details={"story": story.id})
         return self._note_copies(change, copies)
 
     def _leave_event(self, story: Story) -> LoggedChange:
@@ -311,18 +310,18 @@ class Corrector:
     @contextmanager
     def _logged(self, topic: str, text: str, details: Mapping[str, Any]) -> Iterator[LoggedChange]:
         """Log a change before the `with` block makes it, so that even an interrupted correction can be undone."""
-        change = change_log.log_change(self.index, self.now, self.by, topic, text, details=details)
+        change = audit_log.log_change(self.index, self.now, self.by, topic, text, details=details)
         try:
             yield change
         except IndexUnavailable:
             with suppress(IndexUnavailable):
-                change_log.save_change(self.index, replace(change, text=f"{text} (interrupted; undo and repeat it)"))
+                audit_log.save_change(self.index, replace(change, text=f"{text} (interrupted; undo and repeat it)"))
             raise
 
     def _publish(self, story_ids: Sequence[str] = ()) -> list[str]:
         """Make the correction searchable, and have every web server drop its cache. See `render_digests_again`."""
         self.index.refresh()
-        change_log.announce_correction(self.index)
+        audit_log.announce_correction(self.index)
         return render_digests_again(self.config, self.index, self.now, story_ids)
 
     def _note_copies(self, change: LoggedChange, copies: Sequence[str]) -> LoggedChange:
@@ -330,7 +329,7 @@ class Corrector:
         if not copies:
             return change
         text = f"{change.text}. Edited digest files were rewritten, and the edits are kept in {', '.join(copies)}"
-        return change_log.save_change(self.index, replace(change, text=text[: change_log.MAX_TEXT_CHARS]))
+        return audit_log.save_change(self.index, replace(change, text=text[: audit_log.MAX_TEXT_CHARS]))
 
 
 def can_be_undone(change: LoggedChange) -> bool:

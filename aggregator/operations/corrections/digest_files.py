@@ -94,7 +94,7 @@ def _render_again(
 def _may_be_edited(config: Config, source: FileSource, text: str) -> bool:
     """Return False only if a file is known to be as we wrote it. The files of early releases have no checksum."""
     if source.checksum:
-        return text_checksum(text) != source.checksum
+        return source.is_edited_in(text)
     return text != render_file(source.edition, source.form, config, fall_back=True, language=source.language)
 
 

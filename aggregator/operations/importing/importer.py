@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.config import Config
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.drops import Drop, TakedownRequested
 from aggregator.errors import BadInput
 from aggregator.index import Index
@@ -39,7 +40,6 @@ from aggregator.operations.importing.values import (
 from aggregator.operations.importing.workers import ImportWorkers, ParsedRecord
 from aggregator.pipeline.export_changes import is_change_file
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.pipeline.specs import load_spiders
 from aggregator.reading.dates.given import parse_published
 from aggregator.reading.language import choose_language
 from aggregator.search.common_words import update_common_words
@@ -78,7 +78,7 @@ class ImportGate:
         if any(takedown.is_site for takedown in load_takedowns(index)):
             from aggregator.pipeline.foreign_pages import SiteFinder  # imports Scrapy
 
-            spiders = load_spiders(config.spider_modules)
+            spiders = scan_sites(config.spider_modules, on_fault="raise").spiders
             self._finder = SiteFinder(spiders.values(), any_site=True)
 
     def check(self, *stories: Story) -> None:

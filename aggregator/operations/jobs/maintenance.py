@@ -44,9 +44,12 @@ def heat(index: Index, config: Config, now: datetime) -> str:
 
 def digest(index: Index, config: Config, now: datetime, finish_tags: "FinishTags | None" = None) -> str:
     """Write and send yesterday's digest and any missing earlier ones."""
-    from aggregator.operations.jobs.digests import write_and_send
+    from aggregator.digest.job import write_and_send
+    from aggregator.digest.service import DigestService
+    from aggregator.watch.digest_series import list_watch_digests
 
-    return write_and_send(index, config, now, finish_tags)
+    general = DigestService(index, config, now)
+    return write_and_send(general, lambda: list_watch_digests(general, finish_tags))
 
 
 def alerts(index: Index, config: Config, now: datetime, finish_tags: "FinishTags | None" = None) -> str:
@@ -66,7 +69,7 @@ def alerts(index: Index, config: Config, now: datetime, finish_tags: "FinishTags
 
 def newcomers(index: Index, config: Config, now: datetime) -> str:
     """List the new names that are waiting for review."""
-    from aggregator.operations.jobs.digests import write_newcomers
+    from aggregator.operations.jobs.newcomers import write_newcomers
 
     return f"{write_newcomers(index, config)} names are waiting for review"
 

@@ -16,7 +16,7 @@ from aggregator.operations.jobs.maintenance import run_job
 from aggregator.utils.store.lease import LeaseHeld
 
 if TYPE_CHECKING:
-    from aggregator.watch.tag_wait import TagState
+    from aggregator.digest.sending.tag_warning import TagState
 
 log = logging.getLogger(__name__)
 RUN_LIMIT_S = 30.0  # for a run that is repeated, and that has alerts or other digests to send
@@ -82,11 +82,11 @@ class TagFinisher:
         self._index.refresh()
 
     def _retag(self, people: Collection[str], index: Index, config: Config, now: datetime) -> str:
-        from aggregator.operations.jobs import retag as retag_job  # imports the extraction libraries
+        from aggregator.operations.jobs import retag  # imports the extraction libraries
 
         if have_people_changed(index, config):
             queue_people_changes(index, config, now)
-        retagger = retag_job.QueueRetagger(index, config)
+        retagger = retag.QueueRetagger(index, config)
         while _concerns(tasks := self._list_due_tasks(), people):
             self._started_tasks.add(tasks[0])
             failed_before = retagger.stats.failed
@@ -98,7 +98,7 @@ class TagFinisher:
                 self._failed_tasks.append(tasks[0])
             if self._is_time_up():
                 break
-        return retag_job.summarise(retagger.stats, has_more=bool(list_tasks(index)))
+        return retag.summarise(retagger.stats, has_more=bool(list_tasks(index)))
 
 
 def _concerns(tasks: Iterable[RetagTask], people: Collection[str]) -> bool:

@@ -14,6 +14,7 @@ from aggregator.crawl.discovery.article import page_from_feed
 from aggregator.crawl.discovery.feed_keys import find_feed_keys
 from aggregator.crawl.discovery.limits import OnLimit, describe_size_limit
 from aggregator.crawl.discovery.links import Link
+from aggregator.crawl.discovery.site import Site
 from aggregator.crawl.pages.item_editing import run_item_editor
 from aggregator.crawl.pages.single_fetch import FetchPage, PageChallenged, PageUnavailable, run_visits
 from aggregator.drops import Consent, Drop, EmptyPage, LoginWall, NoText
@@ -31,7 +32,6 @@ from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.stats.site_status import SiteState, site_state
 from aggregator.reading.headline import needs_headline_story
-from aggregator.spiders.base import NewsSpider
 from aggregator.utils.counts import pluralize
 from aggregator.utils.urls import strip_trackers
 
@@ -97,7 +97,7 @@ class SiteCheck:
 
 def check_sites(
     config: Config,
-    sites: Sequence[type[NewsSpider]],
+    sites: Sequence[type[Site]],
     recording: Recording | None = None,
     on_finished: Callable[[SiteCheck], None] = lambda result: None,
 ) -> tuple[SiteCheck, ...]:
@@ -131,7 +131,7 @@ def _hide_secrets(result: SiteCheck, hide: Callable[[str], str]) -> None:
 class SiteChecker:
     """Fetches the sources and one story of a site, and adds what it finds to *result*."""
 
-    def __init__(self, config: Config, pipeline: ReadPipeline, site: NewsSpider, result: SiteCheck) -> None:
+    def __init__(self, config: Config, pipeline: ReadPipeline, site: Site, result: SiteCheck) -> None:
         self.config = config
         self.pipeline = pipeline
         self.site = site

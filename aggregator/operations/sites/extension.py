@@ -9,26 +9,26 @@ from aggregator.config import project
 from aggregator.crawl.discovery.candidates import SourceCandidates
 from aggregator.crawl.discovery.platforms import is_shared, outlet_domain
 from aggregator.crawl.discovery.scope import outlet_host, section_of
+from aggregator.crawl.discovery.site import Site
 from aggregator.errors import BadInput
 from aggregator.operations.sites import spec
 from aggregator.operations.sites.opml import endpoint_key, feed_key
-from aggregator.spiders.base import NewsSpider
 
 SOURCE_KINDS = ("feeds", "sitemaps", "listings")
 Additions = Mapping[str, str | tuple[str, ...]]  # by attribute of a spec: its value, or further items of its tuple
 
 
-def sites_by_source(sites: Iterable[NewsSpider]) -> dict[str | None, NewsSpider]:
+def sites_by_source(sites: Iterable[Site]) -> dict[str | None, Site]:
     """The site that polls each feed, sitemap and listing, by `feed_key`."""
     return {feed_key(source.url): site for site in sites for source in site.sources}
 
 
-def sites_by_endpoint(sites: Iterable[NewsSpider]) -> dict[str | None, NewsSpider]:
+def sites_by_endpoint(sites: Iterable[Site]) -> dict[str | None, Site]:
     """The site that polls each source, by `endpoint_key`."""
     return {endpoint_key(source.url): site for site in sites for source in site.sources}
 
 
-def is_same_outlet(site: NewsSpider, url: str) -> bool:
+def is_same_outlet(site: Site, url: str) -> bool:
     """Whether a home page or feed is on one of the site's hosts, or on the domain that the site is named after."""
     if is_shared(url):
         return False
@@ -37,7 +37,7 @@ def is_same_outlet(site: NewsSpider, url: str) -> bool:
     return site.is_ours(url) and site.name == spec.site_name_from_url(url)
 
 
-def plan_additions(site: NewsSpider, new: SourceCandidates) -> Additions | None:
+def plan_additions(site: Site, new: SourceCandidates) -> Additions | None:
     """What the site's spec lacks to take the stories of these sources, too. It may lack nothing.
 
     None if one spec cannot describe both, because the filters of one would reject the stories of the other.
@@ -62,7 +62,7 @@ def plan_additions(site: NewsSpider, new: SourceCandidates) -> Additions | None:
     return additions
 
 
-def extend_spider(site: type[NewsSpider], additions: Additions, folder: Path) -> tuple[Path, str]:
+def extend_spider(site: type[Site], additions: Additions, folder: Path) -> tuple[Path, str]:
     """The path and the new source of a site's spec. Nothing is written. Raises BadInput.
 
     A shipped spec gets a subclass in *folder*, the project's own spiders, so that an upgrade does not undo the change.
@@ -111,7 +111,7 @@ def _own_section(url: str) -> str:
     return "" if is_shared(url) else section_of(url)
 
 
-def _has_other_filters(site: NewsSpider) -> bool:
+def _has_other_filters(site: Site) -> bool:
     return bool(site.allow) or any(path != "/" for _, path in site.url_scope.prefixes)
 
 

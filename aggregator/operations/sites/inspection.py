@@ -11,6 +11,7 @@ from aggregator.crawl.discovery.feeds import new_feed_url
 from aggregator.crawl.discovery.markup import parse_html
 from aggregator.crawl.discovery.polling import MAX_ROBOTS_BYTES
 from aggregator.crawl.discovery.scope import section_of
+from aggregator.crawl.discovery.site import Site
 from aggregator.crawl.discovery.site_names import find_site_name, list_story_names, list_title_parts
 from aggregator.crawl.pages.single_fetch import FetchPage, PageUnavailable, run_visits
 from aggregator.errors import AggregatorError
@@ -19,7 +20,6 @@ from aggregator.operations.sites.check import FORBIDDEN_BY_ROBOTS, Finding, Site
 from aggregator.operations.sites.section import SectionPage
 from aggregator.operations.sites.sources import extract_links, is_feed
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.spiders.base import NewsSpider
 from aggregator.utils.urls import canonical
 
 
@@ -38,7 +38,7 @@ def inspect_site(config: Config, url: str) -> SiteInspection:
     """
     canonical(url)  # raises BadUrl
     inspector = _SiteInspector(
-        config, ReadPipeline.of(config), NewsSpider(name="new", listings=(url,)), SiteCheck(strip_credentials(url))
+        config, ReadPipeline.of(config), Site(name="new", listings=(url,)), SiteCheck(strip_credentials(url))
     )
     run_visits(config, [inspector.inspect])
     found, with_password = inspector.sources, inspector.site.with_password
@@ -52,7 +52,7 @@ def inspect_site(config: Config, url: str) -> SiteInspection:
 
 
 class _SiteInspector(SiteChecker):
-    def __init__(self, config: Config, pipeline: ReadPipeline, site: NewsSpider, result: SiteCheck) -> None:
+    def __init__(self, config: Config, pipeline: ReadPipeline, site: Site, result: SiteCheck) -> None:
         super().__init__(config, pipeline, site, result)
         self.sources = SourceCandidates()
         self._section: SectionPage | None = None  # the page that is inspected, if it is that of one section

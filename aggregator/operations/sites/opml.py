@@ -11,8 +11,8 @@ from aggregator.crawl.discovery.credentials import strip_credentials
 from aggregator.crawl.discovery.links import absolute_url
 from aggregator.crawl.discovery.markup import fix_entities
 from aggregator.crawl.discovery.platforms import is_shared, outlet_domain
+from aggregator.crawl.specs.loading import Spec
 from aggregator.errors import BadInput
-from aggregator.operations.sites.catalogue import SiteInfo
 from aggregator.reading.charset import decode
 from aggregator.utils.encodings import decode_text
 from aggregator.utils.urls import BadUrl, canonical, canonical_source
@@ -135,7 +135,7 @@ def group_by_site(feeds: Iterable[Subscription]) -> tuple[tuple[Subscription, ..
     return tuple(tuple(group) for group in groups.values())
 
 
-def write_opml(sites: Iterable[SiteInfo]) -> bytes:
+def write_opml(sites: Iterable[Spec]) -> bytes:
     """An OPML file with the sites' feeds, in the given order. Sites without a feed are omitted."""
     root = etree.Element("opml", version="2.0")
     etree.SubElement(etree.SubElement(root, "head"), "title").text = "Celebrity news"

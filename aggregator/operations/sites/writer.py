@@ -11,8 +11,9 @@ from aggregator.crawl.discovery.candidates import SourceCandidates
 from aggregator.crawl.discovery.credentials import strip_credentials
 from aggregator.crawl.discovery.platforms import is_shared, outlet_domain
 from aggregator.crawl.discovery.scope import outlet_host
+from aggregator.crawl.discovery.site import Site
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.operations.sites import spec
-from aggregator.operations.sites.catalogue import load_news_spiders
 from aggregator.operations.sites.extension import (
     SOURCE_KINDS,
     Additions,
@@ -24,8 +25,6 @@ from aggregator.operations.sites.extension import (
     sites_by_source,
 )
 from aggregator.operations.sites.opml import Subscription, endpoint_key, feed_key, group_by_site
-from aggregator.pipeline.specs import load_spiders
-from aggregator.spiders.base import NewsSpider
 from aggregator.utils.files import save
 
 
@@ -39,16 +38,16 @@ class SpecChange:
     notes: tuple[str, ...] = ()
 
 
-def load_sites(modules: Sequence[str]) -> dict[str, NewsSpider]:
+def load_sites(modules: Sequence[str]) -> dict[str, Site]:
     """The specs in SPIDER_MODULES, sorted by name. They have neither arguments nor a crawler. Raises BadSetting."""
-    load_spiders(modules)  # a site whose file is broken must not be added a second time
-    return {name: spider.__new__(spider) for name, spider in sorted(load_news_spiders(modules).items())}
+    scan = scan_sites(modules, on_fault="raise")  # a site whose file is broken must not be added a second time
+    return {name: spider.__new__(spider) for name, spider in sorted(scan.news_spiders.items())}
 
 
 class SiteWriter:
     """sites: those that the project has. dry_run: return the changes, and write nothing. Methods raise BadInput."""
 
-    def __init__(self, sites: Mapping[str, NewsSpider], *, dry_run: bool = False) -> None:
+    def __init__(self, sites: Mapping[str, Site], *, dry_run: bool = False) -> None:
         self._sites = sites
         self._used_names = set(sites)
         self._folder = spec.spiders_directory(project.home())
@@ -58,7 +57,7 @@ class SiteWriter:
         self,
         name: str,
         sources: SourceCandidates,
-        same_outlet: Sequence[NewsSpider],
+        same_outlet: Sequence[Site],
         language: str | None = None,
         country: str = spec.DEFAULT_COUNTRY,
     ) -> SpecChange:
@@ -76,7 +75,7 @@ class SiteWriter:
         """Add each feed to the site of its outlet, and create a site for each other outlet."""
         by_site: dict[str, list[Subscription]] = defaultdict(list)
         others = []
-        sites_by_domain: dict[str, list[NewsSpider]] = defaultdict(list)  # a list may have thousands of feeds
+        sites_by_domain: dict[str, list[Site]] = defaultdict(list)  # a list may have thousands of feeds
         for site in self._sites.values():
             for domain in {outlet_domain(f"https://{host}") for host in site.url_scope.hosts}:
                 sites_by_domain[domain].append(site)
@@ -114,7 +113,7 @@ class SiteWriter:
         path = None if self._dry_run else spec.write_spider(self._folder, name, source)
         return SpecChange(name, path, source)
 
-    def _extend(self, site: NewsSpider, additions: Additions) -> SpecChange:
+    def _extend(self, site: Site, additions: Additions) -> SpecChange:
         if not additions:
             return SpecChange(site.name, notes=(f"the site {site.name} already has these sources",))
         path, source = extend_spider(type(site), additions, self._folder)
@@ -123,7 +122,7 @@ class SiteWriter:
         return SpecChange(site.name, path, source, tuple(_describe_extension(site, additions)))
 
 
-def _choose_extension(sites: Iterable[NewsSpider], sources: SourceCandidates) -> tuple[NewsSpider, Additions] | None:
+def _choose_extension(sites: Iterable[Site], sources: SourceCandidates) -> tuple[Site, Additions] | None:
     """Of the sites of one outlet, that which needs the fewest changes to take the sources, with these changes."""
     plans = [(site, additions) for site in sites if (additions := plan_additions(site, sources)) is not None]
     host = outlet_host(sources.home or (*sources.feeds, *sources.sitemaps, *sources.listings)[0])
@@ -140,7 +139,7 @@ def _to_sources(subscriptions: Sequence[Subscription]) -> SourceCandidates:
     return SourceCandidates(feeds=feeds, title=title, home=home, is_feed_title=first.is_feed_title and not is_account)
 
 
-def _describe_extension(site: NewsSpider, additions: Additions) -> Iterator[str]:
+def _describe_extension(site: Site, additions: Additions) -> Iterator[str]:
     for kind in SOURCE_KINDS:
         for url in additions.get(kind, ()):
             yield f"the outlet is already the site {site.name}, which gets {strip_credentials(url)}"

@@ -1,8 +1,7 @@
-"""English words and patterns that show whether a name refers to a person, and to which one.
+"""English words and patterns that show whether a name refers to a person, and to which one."""
 
-All words are folded (lower case, no accents). The lists are in data/words/en.txt. This module implements
-`spelling.language.Rules`, and other languages fall back on it.
-"""
+# All words are folded (lower case, no accents). The lists are in data/words/en.txt. This module implements
+# `spelling.language.Rules`, and other languages fall back on it.
 
 from aggregator.people.english.patterns import AFFILIATION as AFFILIATION
 from aggregator.people.english.patterns import APPOSITION as APPOSITION

@@ -1,0 +1,1 @@
+"""Finds the gazetteer's names in a text."""

@@ -1,0 +1,1 @@
+"""Decides whom each name in a story means, and whom the story is about."""

@@ -1,0 +1,1 @@
+"""Finds the names of people whom the gazetteer doesn't know."""

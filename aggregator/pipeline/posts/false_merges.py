@@ -1,17 +1,17 @@
 """Separates the posts that release 0.6.0 merged because one redirected to the other under a similar headline."""
 
+from collections.abc import Callable
 from dataclasses import replace
-from datetime import UTC, datetime
 
 from aggregator.index import Index
 from aggregator.model import HEADLINE, Story
-from aggregator.pipeline.posts import same_post as identity
+from aggregator.pipeline.posts import same_post
 from aggregator.revisions.corrections import with_corrections
 from aggregator.revisions.merge import all_revisions, as_revision, with_history
 from aggregator.utils.urls import story_id
 
 
-def split_false_merge(index: Index, stored: Story, story: Story) -> bool:
+def split_false_merge(index: Index, stored: Story, story: Story, mute_restored: Callable[[Story], None]) -> bool:
     """Give a replayed page its own story back, if it is the last page of a post that became a revision of another.
 
     Returns whether it did. Each text stays in one of the two stories.
@@ -35,7 +35,7 @@ def split_false_merge(index: Index, stored: Story, story: Story) -> bool:
     if existing and existing.id != stored.id and existing.fetches != leaving.fetches:
         return False  # a third story has that id
     for part in (leaving, staying):  # in this order, an interruption loses no text
-        mute_restored(index, part)
+        mute_restored(part)
         ungrouped = replace(part, cluster=None, joined="", duplicate_of=None, duplicate_kind=None)
         index.load([ungrouped])
 
@@ -47,10 +47,10 @@ def split_false_merge(index: Index, stored: Story, story: Story) -> bool:
 def _is_false_merge(stored: Story, story: Story) -> bool:
     """Return whether release 0.6.0 merged a replayed page into a story that is another post by today's rules."""
     is_old_merge = stored.canonical_url != story.canonical_url and not stored.other_ids  # today's merges add other ids
-    if not is_old_merge or story.kind == HEADLINE or not identity.has_fetch(stored, story):
+    if not is_old_merge or story.kind == HEADLINE or not same_post.has_fetch(stored, story):
         return False
     # The replayed post is the one that redirected, so here it takes the place of the stored one.
-    return not identity.is_same_post_after_redirect(story, stored, story.canonical_url, url_first_seen=stored.fetched)
+    return not same_post.is_same_post_after_redirect(story, stored, story.canonical_url, url_first_seen=stored.fetched)
 
 
 def _split_history(stored: Story, story: Story) -> tuple[Story, Story] | None:
@@ -59,7 +59,7 @@ def _split_history(stored: Story, story: Story) -> tuple[Story, Story] | None:
     Returns None if the page is not the last fetch of its post, or if the current text of *stored* is of that post too.
     """
     texts = {text.text_hash: text for text in (*all_revisions(stored), as_revision(story))}
-    own_hashes = {text_hash for text_hash, text in texts.items() if identity.are_duplicates(text, story)}
+    own_hashes = {text_hash for text_hash, text in texts.items() if same_post.are_duplicates(text, story)}
     own_fetches = {fetch.at: fetch for fetch in stored.fetches if fetch.text_hash in own_hashes}
     other_fetches = {fetch.at: fetch for fetch in stored.fetches if fetch.at not in own_fetches}
     is_last_own_fetch = story.fetched == max(own_fetches, default=None)
@@ -74,10 +74,3 @@ def _split_history(stored: Story, story: Story) -> tuple[Story, Story] | None:
     other = replace(stored, first_seen=min(other_fetches))
     other = with_history(other, other_fetches, texts)
     return replayed, other
-
-
-def mute_restored(index: Index, story: Story) -> None:
-    """Keep the watches from reporting a story that a replay brings back. It was news when it was crawled."""
-    from aggregator.watch.muting import mute_stories  # imports searches and digests, which a crawl is spared
-
-    mute_stories(index, [story], datetime.now(UTC))

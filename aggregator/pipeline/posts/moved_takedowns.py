@@ -2,16 +2,16 @@
 
 import asyncio
 import logging
+from collections.abc import Callable
 from dataclasses import replace
 
-from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown, load_takedowns, normalise_url, url_spellings
 from aggregator.model import PageRecord, Story
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.posts import same_post as identity
+from aggregator.pipeline.posts import same_post
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
 
 log = logging.getLogger(__name__)
@@ -20,9 +20,10 @@ log = logging.getLogger(__name__)
 class MovedTakedowns:
     """Collects the stored stories that a crawl finds at a URL that was taken down, and removes them at its end."""
 
-    def __init__(self, index: Index, pool: ReaderPool) -> None:
+    def __init__(self, index: Index, pool: ReaderPool, take_down: Callable[[Takedown], None]) -> None:
         self._index = index
         self._pool = pool
+        self._take_down = take_down
         self._moves: list[tuple[Story, set[str]]] = []  # each stored story with the URLs that it has moved to
 
     async def check(self, item: Item) -> None:
@@ -37,28 +38,26 @@ class MovedTakedowns:
             story = item.story or await self._pool.read(item.page)
         except (Drop, UnreadablePage):
             return
-        if stored and identity.is_same_post_after_redirect(stored, story, item.record.url):
+        if stored and same_post.is_same_post_after_redirect(stored, story, item.record.url):
             self._moves.append((stored, {normalise_url(item.page.url), story.canonical_url}))
 
-    def complete(self, config: Config) -> None:
+    def complete(self) -> None:
         """Repeat the takedowns of the noted stories. A failure is logged, with what to do."""
         for story, urls in self._moves:
             try:
-                self._take_down(config, story, urls)
+                self._repeat_takedown(story, urls)
             except AggregatorError as error:
                 log.warning("could not take down a moved story; run `aggregator forget %s`: %s", story.url, error)
 
-    def _take_down(self, config: Config, story: Story, urls: set[str]) -> None:
+    def _repeat_takedown(self, story: Story, urls: set[str]) -> None:
         """Record in the page log that the story is at the URL of a takedown, which then finds it like any other."""
-        from aggregator.operations.takedown.forget import take_down  # imports digests and watches, and is rarely needed
-
         spellings = {spelling for url in urls for spelling in url_spellings(url)}
         for takedown in load_takedowns(self._index):
             if url := _blocked_url(takedown, spellings):
                 (known,) = self._index.get_pages([url])
                 record = known or PageRecord(url, story.site, story.first_seen)
                 self._index.put_pages([replace(record, story=story.id)])
-                take_down(config, self._index, takedown)
+                self._take_down(takedown)
                 return
 
 

@@ -17,7 +17,7 @@ from aggregator.index.query.visibility import including_hidden
 from aggregator.index.settling import hold_stories, release_stories
 from aggregator.model import Page, Story
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.posts import same_post as identity
+from aggregator.pipeline.posts import same_post
 from aggregator.pipeline.posts.moved_urls import MovedUrls
 from aggregator.pipeline.posts.republished import find_earlier_versions
 from aggregator.pipeline.posts.stored_posts import merge_stories, sort_by_age
@@ -95,7 +95,7 @@ class MoveTracker:
         new_stories = [story for story in stories if story.id in self._new_stories]
         ids = set()
         for earlier, story in self._find_predecessors(new_stories):
-            if identity.retells(earlier, story):
+            if same_post.retells(earlier, story):
                 ids.add(story.id)
         hold_stories(self._index, ids)
         self._held_ids |= ids
@@ -136,16 +136,16 @@ class MoveTracker:
             return
         original, later = sort_by_age(first, second)
         has_other_url = original.canonical_url != later.canonical_url
-        has_left_url = is_redirect or identity.is_gone(original)
-        if has_other_url and not has_left_url and identity.has_own_news(later.revisions, original):
+        has_left_url = is_redirect or same_post.is_gone(original)
+        if has_other_url and not has_left_url and same_post.has_own_news(later.revisions, original):
             return  # its earlier text would become an edit of a page that has never had it
         # In a replay, the story may already have the rechecks that followed its backfill.
         is_backfilled = not self._backfill_times.isdisjoint((later.first_seen, later.fetched))
         may_be_edition = has_other_url and is_backfilled and not has_left_url
-        if may_be_edition and identity.is_second_story(later, original):
+        if may_be_edition and same_post.is_second_story(later, original):
             self._urls.note_possible_redirect(original.canonical_url)  # the next crawl shows whether it has moved
             return
-        is_copy = may_be_edition and not identity.supersedes(later, original)
+        is_copy = may_be_edition and not same_post.supersedes(later, original)
         merge_stories(self._index, first, second, keeps_url=is_copy)
         if is_copy:
             self._urls.note_copy(later.canonical_url, original)
@@ -173,9 +173,9 @@ class MoveTracker:
         while batch := list(islice(new_ids, self._batch_size)):
             stories = [story for story in self._index.get(batch) if story]
             for earlier, story in self._find_predecessors(stories):
-                if _replaces_removed(earlier, story) or identity.is_renamed(earlier, story):
+                if _replaces_removed(earlier, story) or same_post.is_renamed(earlier, story):
                     yield story.id, earlier.id
-                elif earlier.fetched < since and identity.have_same_time(earlier, story):
+                elif earlier.fetched < since and same_post.have_same_time(earlier, story):
                     self._urls.note_possible_redirect(earlier.canonical_url)
 
     def _find_moved_duplicates(self, since: datetime, until: datetime | None = None) -> Iterator[tuple[str, str]]:
@@ -184,7 +184,7 @@ class MoveTracker:
         If a move is only possible, and the original has not been fetched *since*, note it as a possible redirect.
         """
         for duplicate, original in self._find_own_duplicates(Between(since, until, "fetched")):
-            if identity.is_moved_duplicate(original, duplicate):
+            if same_post.is_moved_duplicate(original, duplicate):
                 yield duplicate.id, original.id
             elif original.fetched < since <= duplicate.first_seen:
                 self._urls.note_possible_redirect(original.canonical_url)
@@ -196,11 +196,11 @@ class MoveTracker:
         """
         if not self._history_dates:
             return
-        dates = Between(min(self._history_dates), max(self._history_dates) + identity.MAX_MOVE_GAP)
+        dates = Between(min(self._history_dates), max(self._history_dates) + same_post.MAX_MOVE_GAP)
         sites = any_of([Exact("site", site) for site in self._sites])
         query = all_of(sites, dates, Between(None, since, "fetched"))
         for earlier, story in self._find_own_duplicates(query):
-            if story.fetched in self._backfill_times and identity.is_moved_duplicate(earlier, story):
+            if story.fetched in self._backfill_times and same_post.is_moved_duplicate(earlier, story):
                 yield story.id, earlier.id
 
     def _find_own_duplicates(self, query: Node) -> Iterator[tuple[Story, Story]]:
@@ -218,4 +218,4 @@ def _replaces_removed(earlier: Story, story: Story) -> bool:
     """Return whether a new story is a post that its outlet has removed from its earlier URL."""
     if not earlier.removed:
         return False
-    return identity.have_same_text(earlier, story) and identity.is_moved_duplicate(earlier, story)
+    return same_post.have_same_text(earlier, story) and same_post.is_moved_duplicate(earlier, story)

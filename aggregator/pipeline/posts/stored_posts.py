@@ -15,7 +15,7 @@ from aggregator.index.corrections import (
 )
 from aggregator.index.forwarding import forward_id, ids_for_reused_url
 from aggregator.model import Story
-from aggregator.pipeline.posts import same_post as identity
+from aggregator.pipeline.posts import same_post
 from aggregator.revisions.copies import as_copy_of
 from aggregator.revisions.merge import combine_stories
 
@@ -56,13 +56,13 @@ class StoredPosts:
         def likeness(stored: Story) -> tuple[bool, ...]:
             has_same_title = stored.title == story.title
             was_known_then = stored.first_seen <= story.fetched
-            return identity.has_fetch(stored, story), has_same_title, was_known_then
+            return same_post.has_fetch(stored, story), has_same_title, was_known_then
 
         candidate_ids = [latest_id, *reversed(possible_ids(story))]  # of equally good matches, the first one wins
         matches = []
         for id in candidate_ids:
             stored = self.get(id)
-            if stored and stored.id != without and identity.belongs_to(story, stored):
+            if stored and stored.id != without and same_post.belongs_to(story, stored):
                 matches.append(stored)
         return max(matches, key=likeness, default=None)
 
@@ -86,7 +86,7 @@ class StoredPosts:
         if free_id and not leads_to_target:
             forward_id(self._index, free_id, target.id)
             self._stories[free_id] = target
-            if not identity.has_fetch(target, story):
+            if not same_post.has_fetch(target, story):
                 story = replace(story, other_ids=(free_id,))
         self._stories[target.id] = target
         return replace(story, id=target.id)

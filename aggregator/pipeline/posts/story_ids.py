@@ -5,7 +5,7 @@ never overwrites a story if it only declares that story's canonical URL, or if i
 used to be.
 """
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
@@ -16,8 +16,8 @@ from aggregator.drops import SoftError
 from aggregator.index import Index
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, SPIDER, Headline, PageRecord, Story
 from aggregator.pipeline.item import Item
-from aggregator.pipeline.posts import same_post as identity
-from aggregator.pipeline.posts.false_merges import mute_restored, split_false_merge
+from aggregator.pipeline.posts import same_post
+from aggregator.pipeline.posts.false_merges import split_false_merge
 from aggregator.pipeline.posts.moves import MoveTracker
 from aggregator.pipeline.posts.republished import find_earlier_versions, find_republished
 from aggregator.pipeline.posts.stored_posts import StoredPosts, possible_ids
@@ -54,10 +54,13 @@ class StoryIdResolver:
 
     For each batch of pages, call `resolve`, store the stories, and call `merge_redirected`. When the crawl ends, call
     `merge_moved`. A `MoveTracker` does the merging.
+
+    mute_restored: the method of `Run`. It is called before a story is written that a replay brings back.
     """
 
-    def __init__(self, index: Index) -> None:
+    def __init__(self, index: Index, mute_restored: Callable[[Story], None]) -> None:
         self._index = index
+        self._mute_restored = mute_restored
         self._moves = MoveTracker(index, batch_size=DUPLICATES_PER_BATCH)
         # The recent stories whose page declares another URL than its own as canonical, by id and oldest first.
         self._claimants = FIFOCache[str, Story](MAX_RECENT_STORIES)
@@ -114,7 +117,7 @@ class StoryIdResolver:
 
         for item in items:
             stored = posts.get(item.record.story)
-            if stored and split_false_merge(self._index, stored, item.read):
+            if stored and split_false_merge(self._index, stored, item.read, self._mute_restored):
                 posts = StoredPosts(self._index, ())  # what was read before the split is out of date
         return posts
 
@@ -148,7 +151,7 @@ class StoryIdResolver:
         if target.story and target.twin:
             self._moves.note_redirect(target.story, target.twin)
         if target.story is None and self._is_restored_by_replay(item):
-            mute_restored(self._index, story)
+            self._mute_restored(story)
         return story
 
     def _claim_canonical_url(self, story: Story, posts: StoredPosts) -> Story:
@@ -204,12 +207,12 @@ class StoryIdResolver:
         url_first_seen = canonical_record.first_seen if canonical_record else story.fetched
         if previous and self._has_moved(previous, story, item.record.url, url_first_seen):
             twin = posts.find(story, without=previous.id)
-            if twin and identity.have_same_news(twin, story):
+            if twin and same_post.have_same_news(twin, story):
                 return _Target(previous, twin)
             return _Target(previous)
 
         republished = posts.get(republished_id)
-        if republished and _may_be_edition(item, story, republished) and identity.is_second_story(story, republished):
+        if republished and _may_be_edition(item, story, republished) and same_post.is_second_story(story, republished):
             republished = None
         return _Target(posts.find(story, latest_id) or republished)
 
@@ -220,13 +223,13 @@ class StoryIdResolver:
         """
         if requested_url == previous.canonical_url == story.canonical_url:
             return False
-        if not identity.is_same_post_after_redirect(previous, story, requested_url, url_first_seen=url_first_seen):
-            return identity.has_fetch(previous, story)  # a replayed page stays in the story that already has it
-        if identity.have_same_news(previous, story):
+        if not same_post.is_same_post_after_redirect(previous, story, requested_url, url_first_seen=url_first_seen):
+            return same_post.has_fetch(previous, story)  # a replayed page stays in the story that already has it
+        if same_post.have_same_news(previous, story):
             return True
         # The text has changed too. That is a rewrite of the post, unless another post has had the new text before.
         earlier_versions = find_earlier_versions(self._index, [story], url_first_seen=url_first_seen)
-        return not any(identity.have_same_news(earlier, story) for earlier, _ in earlier_versions)
+        return not any(same_post.have_same_news(earlier, story) for earlier, _ in earlier_versions)
 
     def _is_restored_by_replay(self, item: Item) -> bool:
         """Return whether a page that belongs to no stored story was processed before, when its URL had a story."""
@@ -240,9 +243,9 @@ class StoryIdResolver:
 
 def _is_backfilled_copy(item: Item, story: Story, stored: Story) -> bool:
     """Return whether a page is another edition of a stored post, and has nothing that the post lacks."""
-    if identity.has_fetch(stored, story):  # a replay decides as the crawl did
+    if same_post.has_fetch(stored, story):  # a replay decides as the crawl did
         return any(is_copy(fetch) for fetch in stored.fetches if fetch.at == story.fetched == item.page.fetched)
-    return _may_be_edition(item, story, stored) and not identity.supersedes(story, stored)
+    return _may_be_edition(item, story, stored) and not same_post.supersedes(story, stored)
 
 
 def _is_second_story(item: Item, posts: StoredPosts) -> bool:
@@ -258,13 +261,13 @@ def _is_second_story(item: Item, posts: StoredPosts) -> bool:
     if previous and previous.id == owner.id and story.fetched == owner.first_seen:
         return False  # this is a replay of the page that the post began with
     if previous and _is_stored_edition(previous, story, owner):
-        if identity.has_own_news(all_revisions(previous), owner):
+        if same_post.has_own_news(all_revisions(previous), owner):
             return True
     elif not _may_be_edition(item, story, owner):
         return False
     if outranks(owner, story):  # a merge would discard the page's text, even with a correction
-        return identity.supersedes(story, owner)
-    return identity.is_second_story(story, owner)
+        return same_post.supersedes(story, owner)
+    return same_post.is_second_story(story, owner)
 
 
 def _is_stored_edition(previous: Story, story: Story, owner: Story) -> bool:
@@ -282,7 +285,7 @@ def _may_be_edition(item: Item, story: Story, stored: Story) -> bool:
         own_urls.update(canonical(fetch.page_url) for fetch in stored.fetches[:1] if fetch.page_url)
     if item.record.url in own_urls:
         return False
-    return not identity.is_gone(replace(stored, fetched=last_own_time(stored)))
+    return not same_post.is_gone(replace(stored, fetched=last_own_time(stored)))
 
 
 def _own_url(story: Story) -> str:
@@ -315,7 +318,7 @@ def _may_share_url(first: Story, second: Story) -> bool:
 
     They may if they have the same title, as the numbered pages of one story do, or the same text.
     """
-    return first.title.casefold() == second.title.casefold() or identity.have_same_text(first, second)
+    return first.title.casefold() == second.title.casefold() or same_post.have_same_text(first, second)
 
 
 def _is_error_notice(story: Story, stored: Story, headline: Headline | None) -> bool:
@@ -325,7 +328,7 @@ def _is_error_notice(story: Story, stored: Story, headline: Headline | None) -> 
         return False
     if last_fetch(story).is_selector_change:
         return False
-    return identity.term_similarity(story, stored) < UNRELATED and not _may_share_url(story, stored)
+    return same_post.term_similarity(story, stored) < UNRELATED and not _may_share_url(story, stored)
 
 
 def _has_date_on_page(story: Story, stored: Story) -> bool:
@@ -340,4 +343,4 @@ def _has_date_on_page(story: Story, stored: Story) -> bool:
         return False
     if abs(story.fetched - story.published) < CLOCK_MARGIN:
         return False
-    return story.published > stored.published and not identity.is_same_post_at_url(stored, story)
+    return story.published > stored.published and not same_post.is_same_post_at_url(stored, story)

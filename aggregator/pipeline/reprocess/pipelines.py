@@ -19,7 +19,7 @@ from aggregator.pipeline.item_adapter import register_item_adapter
 from aggregator.pipeline.processor import ItemProcessor
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.scrapy_settings import scrapy_settings
-from aggregator.pipeline.stage import Stage
+from aggregator.pipeline.stage import BaseStage
 
 register_item_adapter()  # for the pipelines of a replay
 
@@ -31,6 +31,17 @@ class UnknownSiteSpider(Spider):
     """Stands in for the sites that have no spider."""
 
     name = "archive"
+
+
+class _ReplayProcessor(ItemProcessor):
+    """Runs the pipelines of one site for the run of a replay."""
+
+    def __init__(self, run: Run, pipelines: list[Any], crawler: Crawler) -> None:
+        super().__init__(*pipelines, crawler=crawler)
+        self._run = run
+
+    def get_run(self) -> Run:
+        return self._run
 
 
 class SitePipelines:
@@ -52,8 +63,7 @@ class SitePipelines:
             return
         try:
             crawler = self._create_crawler(spider_class)
-            processor = ItemProcessor(*self._build_pipelines(crawler), crawler=crawler)
-            processor.run = self._run
+            processor = _ReplayProcessor(self._run, self._build_pipelines(crawler), crawler)
             await processor.open_spider_async()
         except BadSetting:
             raise
@@ -70,7 +80,7 @@ class SitePipelines:
         _, processor = self._opened[self._spider_class(item.page.site)]
         try:
             async with asyncio.timeout(ITEM_TIMEOUT_S):
-                await processor.process_item_async(item)
+                await processor.process_page(item)
         except DropItem:
             return  # it has been counted
         except Exception as error:
@@ -114,7 +124,7 @@ class SitePipelines:
         for path in build_component_list(crawler.settings.getwithbase("ITEM_PIPELINES")):
             cls = project.load(path, "ITEM_PIPELINES") if isinstance(path, str) else path
             try:
-                pipeline = cls(self._run) if issubclass(cls, Stage) else build_from_crawler(cls, crawler)
+                pipeline = cls(self._run) if issubclass(cls, BaseStage) else build_from_crawler(cls, crawler)
             except NotConfigured:
                 continue
             pipelines.append(pipeline)

@@ -1,4 +1,4 @@
-"""The word and phrase lists of extraction. Each file has several sections, one entry a line."""
+"""The word and phrase lists of extraction."""
 
 from functools import cache
 from pathlib import Path

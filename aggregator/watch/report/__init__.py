@@ -1,8 +1,4 @@
-"""Coverage reports: how much was written about some people in a period, by whom, and about what.
-
-report = build_report(index, gazetteer, ["zora-quill"], last_seven_days(clock), clock)
-render_text(report), render_html(report), report_workbook(report), report_mail(report)
-"""
+"""Coverage reports: how much was written about some people in a period, by whom, and about what."""
 
 from aggregator.watch.report.building import build_report
 from aggregator.watch.report.compared_periods import last_seven_days, parse_report_period

@@ -1,1 +1,1 @@
-"""Version 1 of the JSON API, under /api/v1. Writing needs an API key."""
+"""Version 1 of the JSON API, under /api/v1."""

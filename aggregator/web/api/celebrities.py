@@ -12,7 +12,7 @@ from aggregator.search.namesakes import offer_id
 from aggregator.web.api.responses import documented
 from aggregator.web.requests.dependencies import CurrentContext, Slug
 from aggregator.web.requests.parameters import Cursor, Limit, TimeRangeParams
-from aggregator.web.views.clusters import MAX_CLUSTERS, ClusterSummary, hottest_clusters, recent_range
+from aggregator.web.views.clusters import MAX_CLUSTERS, ClusterSummary, list_summaries, recent_range
 from aggregator.web.views.person_facts import CelebrityProfile, build_profile
 from aggregator.web.views.profile import (
     MAX_TRENDING,
@@ -111,7 +111,7 @@ def list_celebrity_clusters(
     if time_range == Between():
         time_range = recent_range(context)
     query = all_of(context.person_query(person), time_range)
-    return hottest_clusters(context, ("celebrity", person.id, params), query, params.limit)
+    return list_summaries(context, ("celebrity", person.id, params), query, "heat", params.limit)
 
 
 @router.get("/{slug}/stories", responses=documented("search", 404), summary="Their latest stories")

@@ -1,22 +1,17 @@
 """Endpoints for clusters: list them, get one with its stories, and move a story between them."""
 
-from typing import Annotated, Literal
+from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query
 from pydantic import Field
 
+from aggregator.search.event_lists import EventOrder
 from aggregator.web.api.responses import documented
 from aggregator.web.requests.dependencies import ClusterId, CurrentContext, ReviewKey, StoryId
 from aggregator.web.requests.parameters import FilterParams, filter_query
 from aggregator.web.views.assignments import ClusterMembership, add_to_cluster, remove_from_cluster
 from aggregator.web.views.cluster_detail import ClusterDetail, load_cluster_detail
-from aggregator.web.views.clusters import (
-    MAX_CLUSTERS,
-    ClusterSummary,
-    hottest_clusters,
-    top_clusters,
-    weightiest_clusters,
-)
+from aggregator.web.views.clusters import MAX_CLUSTERS, ClusterSummary, list_summaries
 from aggregator.web.views.word_notes import add_notes_header
 
 router = APIRouter(prefix="/clusters", tags=["clusters"])
@@ -28,7 +23,7 @@ class ClusterListParams(FilterParams, extra="forbid"):
 
     limit: Annotated[int, Field(ge=1, le=MAX_CLUSTERS, description="The maximum number of clusters.")] = 10
     sort: Annotated[
-        Literal["heat", "weight", "top"],
+        EventOrder,
         Field(
             description="`heat`: by recent outlets. `weight`: by importance as celebrity news, as on the front page. "
             "`top`: the same, but in a long period age doesn't count."
@@ -41,8 +36,8 @@ class ClusterListParams(FilterParams, extra="forbid"):
 )
 def list_clusters(params: Annotated[ClusterListParams, Query()], context: CurrentContext) -> tuple[ClusterSummary, ...]:
     """The hottest among the largest clusters that have a matching story, or the most important."""
-    find = {"heat": hottest_clusters, "weight": weightiest_clusters, "top": top_clusters}[params.sort]
-    return find(context, (params, context.is_restricted), filter_query(params, context), params.limit)
+    cache_key = (params, context.is_restricted)
+    return list_summaries(context, cache_key, filter_query(params, context), params.sort, params.limit)
 
 
 @router.get("/{key}", responses=documented("cluster", 404), summary="One cluster with its stories and evidence")

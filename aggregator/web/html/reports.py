@@ -11,7 +11,6 @@ from pydantic import Field
 
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.index.query.parser import MAX_QUERY_CHARS
-from aggregator.search.context import AppContext
 from aggregator.search.lookup import resolve_names
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.following import people_in_query
@@ -21,6 +20,7 @@ from aggregator.watch.report.building import EVERYTHING, MAX_PEOPLE, ReportSubje
 from aggregator.watch.report.rendering import report_query
 from aggregator.watch.report.subjects import find_printed_title, find_topic, query_topic
 from aggregator.watch.report.typed_periods import take_typed_period
+from aggregator.web.context import AppContext
 from aggregator.web.exports import MEDIA_TYPES
 from aggregator.web.html.rendering import render_page
 from aggregator.web.requests.dependencies import CurrentContext, watch_parser

@@ -4,7 +4,7 @@ from fastapi import Response
 from fastapi.responses import RedirectResponse
 
 from aggregator.model import Person
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.html.rendering import render_page
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests.parameters import FilterParams

@@ -19,7 +19,7 @@ from aggregator.model import Story
 from aggregator.operations.corrections.corrector import ACTIONS, MAX_OCCUPATION_CHARS
 from aggregator.operations.corrections.event_wide import covered_stories
 from aggregator.operations.corrections.stories import topic_name
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.requests.dependencies import ClusterId, CurrentContext, Slug, StoryId, ThreadId
 from aggregator.web.requests.forms import AnySession, Form, ReviewSession, SubmittedForm

@@ -9,12 +9,11 @@ from aggregator.attribution.outlet_names import outlet_name
 from aggregator.channels import Channel
 from aggregator.channels.subscriptions import has_unsubscribed
 from aggregator.digest import CreditedQuote, Edition, ItemUpdate, LaterHeadline, StoryLink
-from aggregator.digest.editing import apply_stored_edits, event_stories
+from aggregator.digest.drafts import find_missed_days, open_days
+from aggregator.digest.editing import event_stories
 from aggregator.digest.edits import DigestEdits, load_edits
 from aggregator.digest.sections import display_title
-from aggregator.digest.updates import update_edition
-from aggregator.search.context import AppContext
-from aggregator.watch.drafts import find_missed_days, open_days
+from aggregator.web.context import AppContext
 from aggregator.web.html.editions import DIGEST_TTL_S
 from aggregator.web.requests.dependencies import digest_service
 
@@ -59,10 +58,9 @@ class DigestDraft:
 
 def load_draft(context: AppContext, day: date) -> Edition:
     """The digest of a day from the current index, with the editor's changes."""
-    digests = digest_service(context)
-    edition = context.cache.get_or_set(("draft", day), DIGEST_TTL_S, lambda: digests.compose(day, None).edition)
-    clock = context.now()
-    return update_edition(context.index, apply_stored_edits(context.index, edition, clock), clock.now)
+    composer = digest_service(context).composer
+    digest = context.cache.get_or_set(("draft", day), DIGEST_TTL_S, lambda: composer.compose(day))
+    return composer.add_edits_and_updates(digest).edition
 
 
 def fingerprint(edition: Edition) -> str:

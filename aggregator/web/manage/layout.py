@@ -8,8 +8,8 @@ from fastapi import APIRouter, Response
 
 from aggregator.operations.health.incident import load_incidents
 from aggregator.operations.health.job_status import load_delivery_status
-from aggregator.search.context import AppContext
 from aggregator.watch.status import load_deliveries
+from aggregator.web.context import AppContext
 from aggregator.web.html.files import IMMUTABLE
 from aggregator.web.html.rendering import MANAGE_STYLE, render_page
 from aggregator.web.manage.repeats import new_form_id

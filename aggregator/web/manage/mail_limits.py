@@ -8,9 +8,9 @@ from aggregator.channels import Channel
 from aggregator.channels.consent import ask_for_consent, get_answer, may_ask_again
 from aggregator.channels.message import NotDelivered
 from aggregator.errors import BadInput
-from aggregator.search.context import AppContext
 from aggregator.utils.store.entries import StoreEntry, update_entry
 from aggregator.watch import Watch
+from aggregator.web.context import AppContext
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import digest_service
 

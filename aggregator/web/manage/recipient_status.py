@@ -7,10 +7,9 @@ from aggregator.channels import Channel
 from aggregator.channels.consent import get_answer, may_ask_again
 from aggregator.channels.subscriptions import has_unsubscribed
 from aggregator.digest.render import format_day
-from aggregator.digest.sending.recipients import DigestRecipient, load_recipients
-from aggregator.search.context import AppContext
-from aggregator.watch.digest_log import DigestLog
-from aggregator.watch.digests import digest_channels
+from aggregator.digest.sending.log import DigestLog
+from aggregator.digest.sending.recipients import DigestRecipient, digest_channels, load_recipients
+from aggregator.web.context import AppContext
 
 
 @dataclass(frozen=True, slots=True)

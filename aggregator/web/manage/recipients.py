@@ -8,6 +8,7 @@ from fastapi.responses import RedirectResponse
 from aggregator.channels import Channel, Sender, parse_channel
 from aggregator.channels.consent import get_answer
 from aggregator.channels.subscriptions import has_unsubscribed
+from aggregator.digest.drafts import start_digest
 from aggregator.digest.sending.recipients import (
     add_recipients,
     find_recipient,
@@ -15,8 +16,7 @@ from aggregator.digest.sending.recipients import (
 )
 from aggregator.errors import BadInput, BadSetting
 from aggregator.index.audit_log import log_change
-from aggregator.search.context import AppContext
-from aggregator.watch.recipients import start_digest
+from aggregator.web.context import AppContext
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.manage.mail_limits import ask_again, ask_once, require_web_address
 from aggregator.web.manage.recipient_status import describe_recipients, is_configured

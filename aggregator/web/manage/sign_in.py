@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import RedirectResponse
 
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.readers import ReaderToken, take_over_lists
 from aggregator.web.requests import sessions

@@ -9,10 +9,11 @@ from fastapi import APIRouter, Depends, Path, Response
 from aggregator.channels import Channel, parse_channel
 from aggregator.channels.consent import OPERATOR_SERIES, MailConsent, find_consent, load_consent, set_answer
 from aggregator.channels.subscriptions import MailSubscription, find_subscription, set_active
+from aggregator.digest.drafts import start_digest
 from aggregator.errors import AggregatorError
-from aggregator.search.context import AppContext
 from aggregator.watch import list_watches
-from aggregator.watch.recipients import confirm_address, start_digest
+from aggregator.watch.recipients import confirm_address
+from aggregator.web.context import AppContext
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.requests.dependencies import CurrentContext, digest_service
 from aggregator.web.requests.forms import Form

@@ -1,0 +1,1 @@
+"""Reads and checks requests: their parameters, limits, keys and sessions."""

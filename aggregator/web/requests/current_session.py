@@ -7,7 +7,7 @@ from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from aggregator.errors import IndexUnavailable
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.requests import sessions
 
 

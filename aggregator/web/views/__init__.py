@@ -1,0 +1,1 @@
+"""Loads what each page and each response of the API shows."""

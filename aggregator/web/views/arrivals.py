@@ -15,9 +15,9 @@ from aggregator.index import Index
 from aggregator.index.query.nodes import Between, Node, Not, all_of, any_of, match_ids
 from aggregator.index.query.visibility import NOT_HISTORY
 from aggregator.revisions.merge import MAX_DATE_ERROR
-from aggregator.search.context import AppContext
 from aggregator.watch.detection import MAX_AGE, MAX_BACKLOG_AGE
 from aggregator.watch.event_loader import EventLoader
+from aggregator.web.context import AppContext
 
 ARRIVALS_TTL_S = 60
 _FIELDS = ("id", "site", "published", "first_seen", "fetches")

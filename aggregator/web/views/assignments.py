@@ -6,8 +6,8 @@ from aggregator.clusters.dedupe.assignments import MANUAL_PREFIX
 from aggregator.index import Search
 from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
-from aggregator.search.context import AppContext
 from aggregator.utils.printable import sanitize
+from aggregator.web.context import AppContext
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import log_write
 from aggregator.web.requests.problem import Conflict

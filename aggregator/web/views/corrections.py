@@ -11,8 +11,8 @@ from aggregator.model import Person, Story, TaggedPerson
 from aggregator.operations.corrections.corrector import Corrector, can_be_undone, concerns_story
 from aggregator.operations.corrections.event_wide import is_event_wide
 from aggregator.people.describe import describe_tagged
-from aggregator.search.context import AppContext
 from aggregator.utils.printable import sanitize
+from aggregator.web.context import AppContext
 from aggregator.web.requests.api_keys import ApiKey
 
 MERGE_WINDOW = timedelta(days=7)  # before and after an event, for the events that are offered for a merge

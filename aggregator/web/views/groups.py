@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from aggregator.people.gazetteer.entry import Group
 from aggregator.people.spelling.fold import key
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.views.mutes import group_members
 
 _CAST = re.compile(r"^(?:the )?cast of | cast$")

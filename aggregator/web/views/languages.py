@@ -7,9 +7,9 @@ from dataclasses import replace
 from aggregator.index import Hit
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.index.query.nodes import Exact, all_of, any_of
-from aggregator.search.context import AppContext
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.reader import is_foreign
+from aggregator.web.context import AppContext
 from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_stories
 from aggregator.web.views.quotations import quote_story
 from aggregator.web.views.serializers import serialize_hit

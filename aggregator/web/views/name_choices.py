@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
-from aggregator.search.context import AppContext
 from aggregator.search.namesakes import rank_namesakes
 from aggregator.search.one_word import MAX_CHOICES
+from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import MAX_VALUES, SearchParams
 from aggregator.web.views.saved_searches import list_wanted_names
 from aggregator.web.views.story_loading import disambiguate_names

@@ -17,8 +17,9 @@ from aggregator.people.gazetteer.changes.review import Review
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
 from aggregator.people.unknown.similar_names import Guess
 from aggregator.search.analytics.newcomers import CachedProposal, Context, Proposal, Proposals, reason
-from aggregator.search.context import MAX_ECHOED_CHARS, AppContext
+from aggregator.search.context import MAX_ECHOED_CHARS
 from aggregator.utils.printable import sanitize
+from aggregator.web.context import AppContext
 from aggregator.web.reloading import ContextReloader
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import log_write

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from aggregator.errors import BadInput
 from aggregator.index.query.nodes import Exact, Node, any_of, wanted_values
 from aggregator.search import SearchResult
-from aggregator.search.context import AppContext
 from aggregator.search.parsing import remove_outlet
 from aggregator.search.sites import find_sites, map_names_to_sites, normalise_name
+from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import MAX_VALUES, SearchParams, run_search
 from aggregator.web.views.schemas import FacetCount
 

@@ -8,11 +8,11 @@ from aggregator.happenings.news import news_happenings
 from aggregator.index.query.nodes import Exact, all_of, any_of
 from aggregator.index.query.parties import match_news
 from aggregator.model import Person, Story
-from aggregator.search.context import AppContext
 from aggregator.search.ranking.caveat_reading import read_caveats
 from aggregator.search.ranking.caveats import Caveats, quote_latest
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.utils.printable import comparison_key
+from aggregator.web.context import AppContext
 from aggregator.web.views.cards import EventCard
 from aggregator.web.views.person_facts import may_be_report
 from aggregator.web.views.person_news import TTL_S

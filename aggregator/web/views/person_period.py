@@ -15,10 +15,10 @@ from aggregator.search.analytics.timeline import (
     choose_counted_range,
     count_over_time,
 )
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
 from aggregator.watch.report.chronology import ChronologyBuilder
 from aggregator.watch.report.sections import Chronology, ReportPeriod
+from aggregator.web.context import AppContext
 from aggregator.web.views.person_news import MAX_COMPANIONS, CoveredPerson
 from aggregator.web.views.story_loading import disambiguate_names
 

@@ -7,11 +7,11 @@ from aggregator.happenings.detect import with_english_topics
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.index.query.nodes import Exact, all_of
 from aggregator.model import Story
-from aggregator.search.context import AppContext
 from aggregator.search.ranking.events import NOT_WITHDRAWN
 from aggregator.search.ranking.turns import classify_turn, may_turn
 from aggregator.search.ranking.weight import is_major_news
 from aggregator.search.ranking.wording import has_wording
+from aggregator.web.context import AppContext
 from aggregator.web.views.cards import EventCard
 from aggregator.web.views.hidden_outlets import OutletFilter
 from aggregator.web.views.lines import EventLine, event_lines

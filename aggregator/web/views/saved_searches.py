@@ -6,8 +6,8 @@ from dataclasses import replace
 from aggregator.index.query.normalize import QUOTES
 from aggregator.index.query.parser import parse
 from aggregator.search import SearchResult
-from aggregator.search.context import AppContext
 from aggregator.search.one_word import pin_name
+from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import SearchParams
 
 MAX_PINNED_WORDS = 30  # the query is parsed again for each

@@ -19,7 +19,7 @@ from aggregator.index.query.nodes import (
 from aggregator.index.query.periods import find_period
 from aggregator.index.query.states import COPY
 from aggregator.search import SearchResult
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import FILTER_FIELDS, SearchParams
 from aggregator.web.views.quotations import CLAIM_FILTER_NAMES
 from aggregator.web.views.schemas import FacetCount

@@ -11,13 +11,12 @@ from aggregator.model import Role
 from aggregator.people.spelling.fold import key
 from aggregator.search import SearchResult
 from aggregator.search.appearances import show_appearances
-from aggregator.search.context import AppContext
 from aggregator.search.top_events import reduce_to_period
 from aggregator.search.untagged import UntaggedHeadlines
+from aggregator.web.context import AppContext
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests.parameters import FilterParams, PagedSearchParams, SearchParams, run_search, spell_out_year
-from aggregator.web.views import mutes
-from aggregator.web.views import story_loading as lookup
+from aggregator.web.views import mutes, story_loading
 from aggregator.web.views.cards import EventCard, story_cards
 from aggregator.web.views.followed import search_key
 from aggregator.web.views.groups import match_groups
@@ -110,7 +109,9 @@ def load_search(context: AppContext, params: PagedSearchParams, reader: ReaderSt
     if search_key(typed) in reader.searches:
         context = context.without_guesses
     params, year_notes = spell_out_year(typed, context)
-    result = run_search(params, context, limit=limit, after=params.after, facets=lookup.FACETS, ranks_periods=True)
+    result = run_search(
+        params, context, limit=limit, after=params.after, facets=story_loading.FACETS, ranks_periods=True
+    )
     result, roles = show_appearances(replace(result, notes=(*year_notes, *result.notes)), MAX_SHARE)
     page = serialize_results(result, meaning=context.describe_query(result), with_opening=False)
 
@@ -127,7 +128,7 @@ def load_search(context: AppContext, params: PagedSearchParams, reader: ReaderSt
         people=people,
         filters=build_filter_menus(context, params, result, counts, outlets, has_mentions="mention" in roles.values()),
         saved=saved,
-        untagged=[(each, lookup.link_untagged(context, params, result, each)) for each in result.untagged],
+        untagged=[(each, story_loading.link_untagged(context, params, result, each)) for each in result.untagged],
         outlet_search=None if params.after else suggest_outlet_search(context, params, result),
         export_sort="top" if result.interpretation.looks_back else params.sort,
         report_url=_link_report(saved.feed_params, result, people.subject),
@@ -184,8 +185,8 @@ def _find_people(
     certain = [person for person in people if person.id not in doubtful]
     return SearchedPeople(
         subject=None if groups or doubtful else _find_subject(context, params, result),
-        named=[*((group.id, group.name) for group in groups), *lookup.disambiguate_names(context, certain)],
-        similar=lookup.disambiguate_names(context, similar),
+        named=[*((group.id, group.name) for group in groups), *story_loading.disambiguate_names(context, certain)],
+        similar=story_loading.disambiguate_names(context, similar),
         choices=list_query_choices(context, params) if page.notes else (),  # a refused word always has a note
         unlisted=result.interpretation.unlisted[:MAX_QUERY_PEOPLE],
         doubtful=doubtful,

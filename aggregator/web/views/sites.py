@@ -13,7 +13,7 @@ from aggregator.operations.health.findings import period_boundaries, silent_for
 from aggregator.pipeline.stats.history import load_histories
 from aggregator.pipeline.stats.site_status import format_status
 from aggregator.pipeline.stats.site_summary import SiteGroup, format_totals, group_sites
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 
 SITES_TTL_S = 60
 

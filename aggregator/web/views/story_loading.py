@@ -12,9 +12,9 @@ from aggregator.index.query.keywords import FACET_HEADINGS
 from aggregator.index.query.nodes import Exact, Node, Or, wanted_values
 from aggregator.model import Story
 from aggregator.search import SearchRequest, SearchResult
-from aggregator.search.context import AppContext
 from aggregator.search.untagged import UntaggedHeadlines
 from aggregator.utils.languages import native_name
+from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import ClaimFilter, SearchParams
 from aggregator.web.views.quotations import CLAIM_FILTER_NAMES, canonical_filter
 from aggregator.web.views.schemas import FacetCount, StoryDetail, StoryPage, StorySummary

@@ -8,13 +8,12 @@ from aggregator.index.query.nodes import Exact, Not, all_of, match_ids
 from aggregator.model import Story
 from aggregator.search import SearchRequest, SearchResult
 from aggregator.search.analytics.coverage_counts import count_coverage
-from aggregator.search.context import AppContext
 from aggregator.search.ranking.caveat_reading import read_caveats
 from aggregator.search.ranking.caveats import Caveats
 from aggregator.search.ranking.events import NOT_WITHDRAWN
+from aggregator.web.context import AppContext
 from aggregator.web.readers import ReaderState
-from aggregator.web.views import mutes
-from aggregator.web.views import story_loading as lookup
+from aggregator.web.views import mutes, story_loading
 from aggregator.web.views.cards import EventCard, find_summary, stories_with_pictures, story_cards
 from aggregator.web.views.hidden_outlets import OutletFilter
 from aggregator.web.views.person_news import NOT_PROMOTION, find_latest
@@ -50,8 +49,8 @@ class StoryView:
 
 def load_story_view(context: AppContext, key: str, reader: ReaderState) -> StoryView:
     """Raises ResourceNotFound."""
-    story = lookup.get_visible_story(context, key)
-    detail = lookup.describe_story(context, story)
+    story = story_loading.get_visible_story(context, key)
+    detail = story_loading.describe_story(context, story)
     evidence = quote_story(context, detail.story)
     coverage = count_coverage(context.index, [story]).get(story.event_id)
     event_size = coverage.stories if coverage else 1
@@ -66,7 +65,7 @@ def load_story_view(context: AppContext, key: str, reader: ReaderState) -> Story
         evidence=evidence,
         caveats=caveats[story.id],
         has_picture=bool(stories_with_pictures(context, [story.id])),
-        original=lookup.story_summary(context, story.duplicate_of),
+        original=story_loading.story_summary(context, story.duplicate_of),
         event_size=event_size,
         others=[replace(card, caveats=caveats[card.story.id]) for card in cards],
         person=person,

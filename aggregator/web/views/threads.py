@@ -8,10 +8,10 @@ from aggregator.index import Search
 from aggregator.index.query.nodes import Between, Exact, Node, all_of
 from aggregator.model import Thread, ThreadEvent
 from aggregator.search.analytics.timeline import Period, count_over_time
-from aggregator.search.context import AppContext
 from aggregator.search.threads import find_threads, get_thread
 from aggregator.utils.printable import sanitize
 from aggregator.utils.templates import safe_url
+from aggregator.web.context import AppContext
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import log_write
 from aggregator.web.views.corrections import corrector

@@ -9,8 +9,8 @@ from aggregator.errors import BadInput
 from aggregator.index import Search
 from aggregator.index.query.nodes import Node
 from aggregator.search.analytics.timeline import EVER, Period, Unit, choose_counted_range, count_over_time
-from aggregator.search.context import AppContext
 from aggregator.utils.days import Clock
+from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import TimeRangeParams
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from fastapi import Request, Response
 
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.requests.parameters import MAX_VALUES
 

@@ -7,13 +7,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from scrapy import Spider
 
 from aggregator.cli.maintenance import health
 from aggregator.crawl.discovery.state import DiscoveryState
+from aggregator.crawl.specs.loading import SiteScan
 from aggregator.drops import QUARANTINED, TakedownRequested
 from aggregator.index import open_index
 from aggregator.model import PageRecord, Rejection
-from aggregator.pipeline.specs import Spec
 from tests.support.cli import CliRunner
 from tests.support.durations import DAY, HOUR
 
@@ -116,7 +117,10 @@ def test_the_table_says_why(run: CliRunner, data_dir: Path) -> None:
 def test_a_plain_spider_is_neither_complete_nor_incomplete(
     run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(health, "load_working_specs", lambda _: {"quay": Spec("quay", is_news=False)})
+    class Quay(Spider):
+        name = "quay"
+
+    monkeypatch.setattr(health, "scan_sites", lambda modules: SiteScan(modules, {"quay": Quay}))
     result = run(*ASK, "--format", "json")
     assert (result.records[0]["complete"], result.returncode) == (None, 0)
 

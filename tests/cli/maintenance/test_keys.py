@@ -1,5 +1,10 @@
 import re
+from contextlib import closing
+from dataclasses import replace
 
+from aggregator.config import Config
+from aggregator.index import open_index
+from aggregator.watch.store import get_feed_secret, update_watch
 from tests.support.cli import CliRunner
 
 
@@ -43,3 +48,16 @@ def test_the_watch_of_a_revoked_key_is_paused_and_can_be_reassigned(run: CliRunn
     assert "no key 'ada'" in run("watch", "change", "harbour", "--owner", "ada").stderr
     run("watch", "change", "harbour", "--owner", "bo")
     assert run("watch", "show", "harbour").json["owner"] == "bo"
+
+
+def test_the_former_owner_of_a_private_watch_loses_its_feed(run: CliRunner) -> None:
+    for name in ("ada", "bo"):
+        run("keys", "add", name, "--may", "watch")
+    run("watch", "add", "harbour", "ferry", "--to", "feed")
+    with closing(open_index(Config.load().index)) as index:
+        update_watch(index, "harbour", lambda watch: replace(watch, owner="ada", is_private=True))
+        secret = get_feed_secret(index, "harbour")
+    assert "new address" not in run("watch", "change", "harbour", "--owner", "ada").stderr
+    assert "new address" in run("watch", "change", "harbour", "--owner", "bo").stderr
+    with closing(open_index(Config.load().index)) as index:
+        assert get_feed_secret(index, "harbour") != secret

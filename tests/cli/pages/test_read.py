@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.crawl.pages import single_fetch as visit
+from aggregator.crawl.pages import single_fetch
 from aggregator.pipeline.exports import READ_FIELDS
 from tests.support.cli import CliRunner
 
@@ -263,7 +263,7 @@ def test_a_non_http_url_is_rejected_without_a_request(
     def fail_on_request(config: object, visits: object) -> None:
         raise AssertionError(address)
 
-    monkeypatch.setattr(visit, "run_visits", fail_on_request)
+    monkeypatch.setattr(single_fetch, "run_visits", fail_on_request)
     result = run("read", address, "--format", "jsonl")
     assert f"{address!r} is not the URL of a web page" in result.records[0]["error"]
 

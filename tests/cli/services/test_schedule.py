@@ -9,7 +9,7 @@ import pytest
 
 from aggregator.cli.crawling.crawl import _due_sites
 from aggregator.config import Config
-from aggregator.crawl import launch as crawling
+from aggregator.crawl import launch
 from aggregator.crawl.schedule.timing.history import JobHistory
 from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.fetch.host_pauses import save_pauses
@@ -145,7 +145,7 @@ def test_the_due_option_runs_a_job_that_is_nearly_due(run, data_dir, minutes_lef
 
 @pytest.mark.parametrize(("paused_site", "expected"), [("glimmer", ()), ("dispatch", ("glimmer",))])
 def test_a_site_that_has_asked_for_a_pause_is_not_crawled_early(run, data_dir, monkeypatch, paused_site, expected):
-    monkeypatch.setattr(crawling, "build_crawl_plan", lambda config: Plan(config, {"glimmer": "1h"}))
+    monkeypatch.setattr(launch, "build_crawl_plan", lambda config: Plan(config, {"glimmer": "1h"}))
     record_earlier_run(data_dir, "crawl glimmer", timedelta(minutes=58))
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
         save_pauses(index, Mock(requested_pauses_s=lambda: {"news.example:443": 120}), paused_site)

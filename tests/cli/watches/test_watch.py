@@ -256,3 +256,10 @@ def test_an_import_reads_the_title_unless_that_column_is_the_name(
     assert run("watch", "import", str(data_dir / "watches.csv")).returncode == 0
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
         assert get_watch(index, name).title == title
+
+
+def test_the_list_does_not_say_that_a_digest_has_not_been_sent(run: CliRunner, tmp_path) -> None:
+    run("watch", "add", "harbour", "ferry", "--pace", "digest", "--to", f"file:{tmp_path}")
+    listing = run("watch", "list").stdout
+    assert "harbour" in listing
+    assert "none yet" not in listing

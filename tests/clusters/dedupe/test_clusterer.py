@@ -7,8 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.clusters.dedupe import clusterer
-from aggregator.clusters.dedupe import originals as duplicates
+from aggregator.clusters.dedupe import clusterer, originals
 from aggregator.index import open_index
 from aggregator.index.embedded import indexer, storage
 from aggregator.index.embedded.assignments import SqliteAssignments
@@ -152,7 +151,7 @@ def test_listing_pending_stories_does_not_scan_the_index(tmp_path: Path) -> None
 def test_the_clusterer_keeps_few_stories_in_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for module, name, limit in (
         (clusterer, "CHUNK_SIZE", 5),
-        (duplicates, "CHUNK_SIZE", 5),
+        (originals, "CHUNK_SIZE", 5),
         (storage, "MAX_CACHED_GET", 0),
         (indexer, "COMMIT_DELAY_S", 600),  # or the background indexer loads all stories on a slow machine
     ):

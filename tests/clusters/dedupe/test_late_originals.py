@@ -7,8 +7,8 @@ import pytest
 from aggregator.clusters import profile
 from aggregator.clusters.duplicates import text_keys
 from aggregator.config import Config
-from aggregator.operations.jobs.digests import write_html
-from aggregator.watch.digests import DigestService
+from aggregator.digest.daily_files import write_html
+from aggregator.digest.service import DigestService
 from tests.support.backends import put_and_group
 from tests.support.durations import DAY, HOUR
 from tests.support.follow_ups import DEATH, HOSPITAL, make_report
@@ -123,5 +123,5 @@ def test_the_next_digest_does_not_repeat_the_news(index, tmp_path, others):
     store_in_turn(index, REPRINT, *others)
     assert write_html(DigestService(index, config, NEXT_MORNING), NOON.date())
     store_in_turn(index, ORIGINAL)
-    next_digest = DigestService(index, config, NEXT_MORNING + DAY).get_digest(NOON.date() + DAY, None)
+    next_digest = DigestService(index, config, NEXT_MORNING + DAY).get_digest(NOON.date() + DAY)
     assert not next_digest.edition.events

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from aggregator.clusters.dedupe import originals as duplicates
+from aggregator.clusters.dedupe import originals
 from aggregator.clusters.dedupe.originals import DuplicateFinder
 from aggregator.clusters.duplicates import ShingledText, duplicate_probability
 from aggregator.model import Notice
@@ -16,12 +16,11 @@ from tests.support.stories import make_clusterable_story, make_story, unique_bod
 def test_the_text_cache_has_a_size_limit() -> None:
     finder = DuplicateFinder(lambda ids: [None for _ in ids])
     finder._cache(
-        make_story(f"s{number}", body=f"Story {number} of the harbour.")
-        for number in range(duplicates.CACHED_TEXTS + 9)
+        make_story(f"s{number}", body=f"Story {number} of the harbour.") for number in range(originals.CACHED_TEXTS + 9)
     )
-    texts = [finder._text(f"s{number}") for number in range(duplicates.CACHED_TEXTS + 9)]
-    assert finder._prepare_text.cache_info().currsize == duplicates.CACHED_TEXTS
-    assert finder._text(f"s{duplicates.CACHED_TEXTS}") is texts[duplicates.CACHED_TEXTS]
+    texts = [finder._text(f"s{number}") for number in range(originals.CACHED_TEXTS + 9)]
+    assert finder._prepare_text.cache_info().currsize == originals.CACHED_TEXTS
+    assert finder._text(f"s{originals.CACHED_TEXTS}") is texts[originals.CACHED_TEXTS]
     assert finder._text("s0").original == "Story 0 of the harbour."
 
 
@@ -35,7 +34,7 @@ def test_a_changed_text_replaces_the_cached_one() -> None:
 
 def test_a_copy_is_found_among_many_reports_of_its_event(index):
     title = "Odessa Quill opens a harbour bakery"
-    numbers = range(duplicates.MAX_CANDIDATES + 5)
+    numbers = range(originals.MAX_CANDIDATES + 5)
     reports = [make_clusterable_story(f"r{number}", title, unique_body(f"report{number}x"), at=1) for number in numbers]
     put_and_group(index, reports)
     (copy,) = put_and_group(index, [make_clusterable_story("copy", title, reports[0].body, at=2)])
@@ -45,7 +44,7 @@ def test_a_copy_is_found_among_many_reports_of_its_event(index):
 @pytest.mark.parametrize("is_history", [False, True])
 def test_a_true_copy_is_not_freed_by_an_upgrade(is_history):
     original, copy = (replace(make_report(HOSPITAL, site=site), is_history=is_history) for site in ("quay", "port"))
-    assert not duplicates.is_false_duplicate(copy, original)
+    assert not originals.is_false_duplicate(copy, original)
 
 
 def test_a_story_that_was_already_retracted_at_its_first_fetch_keeps_its_copy(index):
@@ -64,4 +63,4 @@ def test_a_copy_in_lower_case_is_as_likely_as_any_other():
 def test_an_upgrade_frees_the_copy_of_an_original_that_is_gone(index):
     put_and_group(index, [make_report(HOSPITAL)])
     (original,) = put_and_group(index, [take_down(make_report(HOSPITAL), 3)])
-    assert duplicates.is_false_duplicate(make_report(HOSPITAL, 1, "port"), original)
+    assert originals.is_false_duplicate(make_report(HOSPITAL, 1, "port"), original)

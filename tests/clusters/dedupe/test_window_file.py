@@ -8,8 +8,7 @@ from datetime import timedelta
 import pytest
 import time_machine
 
-from aggregator.clusters.dedupe import clusterer, window_file
-from aggregator.clusters.dedupe import window_log as change_log
+from aggregator.clusters.dedupe import clusterer, window_file, window_log
 from aggregator.clusters.window import ClusterInput, StoryWindow
 from aggregator.config import Config
 from aggregator.index import open_index
@@ -77,7 +76,7 @@ def test_restarts_other_machines_and_a_lost_file_give_the_same_events(index, tmp
         for story in stories:
             other.put([story])
             paths = rng.choice(([folder / "one"], [folder / "two"], []))
-            clusterer.Clusterer(other, SqliteAssignments(database), paths).cluster_pending()
+            clusterer.Clusterer(other, SqliteAssignments(database), lambda *_: None, paths).cluster_pending()
         assert read_groups(other, stories) == expected
 
 
@@ -115,7 +114,7 @@ def test_a_story_of_last_week_does_not_build_the_file_again(index, weighed):
 
 def test_a_file_that_is_older_than_the_log_is_built_again(index, weighed):
     put_and_group(index, [make_wire_story("a", "a")])
-    change_log.record_change(index, (f"{number:032}" for number in range(3_000)))
+    window_log.record_change(index, (f"{number:032}" for number in range(3_000)))
     weighed.clear()
     put_and_group(index, [make_wire_story("b", "b")])
     assert weighed == ["a", "b"]

@@ -12,7 +12,7 @@ from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.reprocess.replay import replay
+from aggregator.runs import replay
 from tests.support.archived_pages import FETCHED, list_stored_stories
 from tests.support.backfilled_pages import get_record, make_backfilled_page, make_dated_page, process_pages
 from tests.support.inline_crawl import inline_workers

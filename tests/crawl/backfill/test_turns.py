@@ -20,12 +20,12 @@ FILL_DISK = """
         shutil.disk_usage = lambda path: types.SimpleNamespace(total=100 << 30, free=1 << 30)
 """
 SHORT_PAUSES = """
-from aggregator.crawl.backfill import round_taker as turn_taker
-turn_taker.OUTAGE_PAUSES_S = (0.0, 0.0)
+from aggregator.crawl.backfill import round_taker
+round_taker.OUTAGE_PAUSES_S = (0.0, 0.0)
 """
 ONE_SLOT = """
-from aggregator.pipeline import backfill_rounds as turns
-turns.MAX_SITES_AT_ONCE = 1
+from aggregator.pipeline import backfill_rounds
+backfill_rounds.MAX_SITES_AT_ONCE = 1
 """
 LOWER_LIMITS = """
 from aggregator.crawl.backfill import sitemap_tree

@@ -5,8 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.crawl.discovery.scope import Scope, common_folders, outlet_host, section_of
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.pipeline.foreign_pages import SiteFinder
-from aggregator.pipeline.specs import load_spiders
 from aggregator.spiders.base import NewsSpider
 from tests.support.fuzzing import fuzz_settings
 
@@ -123,7 +123,7 @@ def test_a_url_belongs_to_the_site_with_the_narrowest_scope() -> None:
 
 
 def test_shipped_sites_claim_only_their_own_section_of_a_newspaper() -> None:
-    finder = SiteFinder(load_spiders(["aggregator.spiders"]).values())
+    finder = SiteFinder(scan_sites(["aggregator.spiders"], on_fault="raise").spiders.values())
     sites = {
         "https://www.bbc.com/sport/cricket/articles/a": "",
         "https://www.bbc.com/news/articles/a": "",

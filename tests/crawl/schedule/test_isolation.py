@@ -12,12 +12,13 @@ from aggregator.crawl.discovery.site import Site
 from aggregator.crawl.launch import build_plan
 from aggregator.crawl.schedule.scheduler_state import load_state
 from aggregator.crawl.schedule.timing.history import JobHistory
+from aggregator.crawl.specs import checks
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.index import open_index
 from aggregator.operations.health import check_health, load_incidents
 from aggregator.operations.jobs.maintenance import run_job
-from aggregator.operations.sites.catalogue import find_open_sites, list_sites, load_news_spiders, outlet_names
+from aggregator.operations.sites.catalogue import find_open_sites, list_sites, outlet_names
 from aggregator.operations.sites.faults import find_faults
-from aggregator.pipeline import spec_checks
 from tests.support.clock import NOON
 from tests.support.forked import ROOT, ForkedProcess
 from tests.support.mock_site import MockSite
@@ -112,17 +113,17 @@ def test_an_unusual_value_that_works_is_accepted(line, sites_dir, config):
     assert len(list_sites(config.spider_modules, {"tattle": "2026-02-01"})) == 2
 
 
-@pytest.mark.parametrize("name", spec_checks.LISTS)
+@pytest.mark.parametrize("name", checks.LISTS)
 @pytest.mark.parametrize("value", ["'news'", "(text for text in ['news'])"])
 def test_one_string_or_a_generator_stands_for_a_tuple(name, value, sites_dir, config):
     (sites_dir / "tattle.py").write_text(SPEC.format(name="tattle", line=f"{name} = {value}"))
-    assert getattr(load_news_spiders(config.spider_modules)["tattle"], name) == ("news",)
+    assert getattr(scan_sites(config.spider_modules).news_spiders["tattle"], name) == ("news",)
 
 
 @pytest.mark.parametrize("line", ["every = 30", "every = 'often'", "max_age_days = 'a week'", "listing_depth = '2'"])
 def test_an_invalid_interval_or_number_gets_a_warning_and_the_default(line, sites_dir, config, index, caplog):
     (sites_dir / "tattle.py").write_text(SPEC.format(name="tattle", line=line))
-    spider = load_news_spiders(config.spider_modules)["tattle"]
+    spider = scan_sites(config.spider_modules).news_spiders["tattle"]
     assert (spider.max_age_days, spider.listing_depth) == (30, 0)
     assert build_plan(config.model_copy(update={"every": {}})).sites["tattle"] == ""
     assert list_open_incidents(index, config) == []
@@ -136,7 +137,7 @@ def test_any_true_value_of_closed_since_closes_a_site_without_an_incident(sites_
 
 
 def test_every_attribute_of_a_site_is_checked_unless_any_value_works():
-    checked = {*spec_checks.TEXTS, *spec_checks.LISTS, *spec_checks.NUMBERS, "every"}
+    checked = {*checks.TEXTS, *checks.LISTS, *checks.NUMBERS, "every"}
     assert Site.__annotations__.keys() - checked == {"has_whole_feed", "needs_browser"}
 
 

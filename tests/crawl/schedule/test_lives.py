@@ -21,8 +21,7 @@ from aggregator.crawl.schedule.tasks import choose_priority
 from aggregator.crawl.schedule.timing.history import JobHistory
 from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.index import open_index
-from aggregator.operations.health import outages
-from aggregator.operations.health import scheduler_monitor as monitor
+from aggregator.operations.health import outages, scheduler_monitor
 from aggregator.operations.health.heartbeat import Heartbeat
 from aggregator.operations.health.scheduler_monitor import BystanderMonitor, SchedulerMonitor
 from aggregator.pipeline.stats.counts import CrawlCounts
@@ -345,7 +344,7 @@ def project(life, scheduler, config, tmp_path, monkeypatch):
         monkeypatch.setattr(outages, "PROBE_BYTES", 1)
         monkeypatch.setattr(Heartbeat, "send_if_due", count_heartbeat)
         monkeypatch.setattr(monitoring, "_load_crawl_plan", lambda config: project.plan())
-        for module in (monitor, outages):
+        for module in (scheduler_monitor, outages):
             monkeypatch.setattr(module, "open_configured_index", lambda config: _OpenIndex(index))
         project.live(TROUBLE_BEGINS - START)
         life.event(project)

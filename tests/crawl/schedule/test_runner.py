@@ -107,7 +107,8 @@ def test_a_child_exits_when_its_parent_is_killed(tmp_path: Path) -> None:
     )
     parent = (
         "import os, subprocess, sys\n"
-        "subprocess.Popen([sys.executable, '-m', 'aggregator.crawl.schedule.child_process', str(os.getpid()), 'digest'])\n"
+        "subprocess.Popen([sys.executable, '-m', 'aggregator.crawl.schedule.child_process', "
+        "str(os.getpid()), 'digest'])\n"
         "import signal; signal.pause()"
     )
     environment = {**os.environ, "PYTHONPATH": make_python_path(tmp_path)}

@@ -7,8 +7,14 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
-from tests.pipeline.conftest import site as site
 from tests.support.file_server import FileServer
+from tests.support.mock_site import MockSite
+
+
+@pytest.fixture
+def site() -> Iterator[MockSite]:
+    with MockSite() as site:
+        yield site
 
 
 @pytest.fixture

@@ -15,8 +15,8 @@ from aggregator.index import open_index
 from aggregator.model import Page
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.foreign_pages import SiteFinder
-from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.stats.history import load_histories
+from aggregator.runs import ProjectRun, replay
 from aggregator.spiders.base import NewsSpider
 from tests.support.archived_pages import list_stored_stories, write_unfinished_file
 from tests.support.articles import make_article_html
@@ -62,7 +62,7 @@ def test_an_imported_story_is_marked_as_history_until_a_crawl_fetches_it(
     file_server.files["/a.wacz"] = make_wacz(
         make_warc_gz(make_response_record(URL), make_response_record("https://other.example/a"))
     )
-    importer, source = ArchiveImporter(config), f"http://{file_server.address}/a.wacz"
+    importer, source = ArchiveImporter(config, ProjectRun), f"http://{file_server.address}/a.wacz"
     assert importer.import_archive(source).scan.skipped == {"other site": 1}
     replay(config, runs.list_files(config.archive_dir, runs.DONE))
     assert [(story.site, story.is_history) for story in list_stored_stories(config)] == [("quay", True)]
@@ -167,7 +167,7 @@ def test_importing_a_month_reports_its_size_and_resumes_after_a_failure(
 def test_a_page_beyond_the_download_limit_is_skipped(config: Config, tmp_path: Path) -> None:
     path = tmp_path / "pages.warc.gz"
     path.write_bytes(make_warc_gz(make_response_record(URL)))
-    importer = ArchiveImporter(config.model_copy(update={"download_maxsize": 10}))
+    importer = ArchiveImporter(config.model_copy(update={"download_maxsize": 10}), ProjectRun)
     assert importer.import_archive(str(path)).scan.skipped == {"too large": 1}
 
 
@@ -176,5 +176,5 @@ def test_a_page_that_is_too_large_when_unpacked_is_not_imported(config: Config, 
     long_page = make_response_record(f"{URL}-at-length", "The old text. " * 2000)
     path = tmp_path / "a.warc.gz"
     path.write_bytes(make_warc_gz(long_page, make_response_record(URL)))
-    ArchiveImporter(config).import_archive(str(path))
+    ArchiveImporter(config, ProjectRun).import_archive(str(path))
     assert [story.url for story in list_stored_stories(config)] == [URL]

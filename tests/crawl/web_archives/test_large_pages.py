@@ -9,7 +9,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.crawl.web_archives.importer import ArchiveImporter
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.reprocess.replay import replay
+from aggregator.runs import ProjectRun, replay
 from tests.support.archived_pages import list_stored_stories
 from tests.support.articles import make_article_html
 from tests.support.warc_files import HTML, make_http_response, make_warc_gz, make_warc_record
@@ -30,7 +30,7 @@ def test_large_pages_are_imported_in_small_batches(
     import_pages = AsyncMock()
     monkeypatch.setattr("aggregator.crawl.web_archives.importer._import_pages", import_pages)
     monkeypatch.setattr("aggregator.crawl.web_archives.importer.MAX_BATCH_BYTES", 1.5 * len(PAGE))
-    ArchiveImporter(config, any_site=True).import_archive(str(path))
+    ArchiveImporter(config, ProjectRun, any_site=True).import_archive(str(path))
     assert [len(call.args[1]) for call in import_pages.await_args_list] == [2, 2, 1]
 
 

@@ -12,7 +12,7 @@ from aggregator.config import Config
 from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.index import Search, open_index
 from aggregator.index.query.nodes import Between, Exact, Not, all_of
-from aggregator.pipeline.run import Run
+from aggregator.runs import ProjectRun
 from aggregator.utils.store.entries import update_entry
 from tests.support.backends import put_and_group, temporary_server_index
 from tests.support.inline_crawl import inline_workers
@@ -84,12 +84,12 @@ def test_sites_share_the_requests_that_start_and_end_their_crawls(address, tmp_p
             assert await run.acquire_site(site)
         await asyncio.gather(*(run.restore_pauses(site, None) for site in sites))
         for site in sites:
-            crawler = SimpleNamespace(spidercls=SimpleNamespace(name=site, __doc__="The Courier."))
+            crawler = SimpleNamespace(spidercls=type("Courier", (), {"name": site, "__doc__": "The Courier."}))
             run._holders.append(crawler)
             run.release_crawler(crawler, is_finished=True)
 
     def crawl(*sites):
-        with inline_workers(config), Run(config) as run:
+        with inline_workers(config), ProjectRun(config) as run:
             asyncio.run(visit(run, sites))
 
     crawl("north", "south", "west")

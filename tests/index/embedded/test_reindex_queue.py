@@ -11,13 +11,12 @@ import pytest
 from aggregator.config import Config
 from aggregator.errors import IndexBehind
 from aggregator.index import Search
-from aggregator.index.embedded import EmbeddedIndex, indexer
-from aggregator.index.embedded import reindex_reader as backfill_reader
+from aggregator.index.embedded import EmbeddedIndex, indexer, reindex_reader
 from aggregator.index.embedded.indexer import FulltextIndexer
 from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.query.nodes import And, Between, Constant, Everything, Exact, Node, Not, Or, Phrase, Words
-from aggregator.search.context import AppContext
 from aggregator.web.app import create_app
+from aggregator.web.context import AppContext
 from tests.support.stories import day, make_person, make_story
 from tests.support.waiting import WAIT_LIMIT_S
 from tests.support.web import NOW, make_client, make_web_gazetteer
@@ -60,7 +59,7 @@ def lagging_index(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[E
         index.refresh()
     shutil.rmtree(next(tmp_path.glob("fulltext-*")))
     monkeypatch.setattr(indexer, "MAX_FOREGROUND_BACKFILL", 3)
-    monkeypatch.setattr(backfill_reader, "MAX_FOREGROUND_BACKFILL", 3)
+    monkeypatch.setattr(reindex_reader, "MAX_FOREGROUND_BACKFILL", 3)
     with monkeypatch.context() as patch:
         patch.setattr(FulltextIndexer, "wake_if_behind", lambda self: None)
         with closing(EmbeddedIndex(tmp_path)) as index:

@@ -15,12 +15,13 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, copying, open_index
 from aggregator.index.elastic.stories import ElasticStories
 from aggregator.index.embedded.snapshot_file import SnapshotFile
+from aggregator.index.lost_stories import find_loss
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import PageRecord, Story
 from aggregator.operations.backup import BackupResult, RestoredStories, create_backup, restore, verify_backup
 from aggregator.operations.backup.server_index import restore_index
-from tests.support.backends import clear_server_index, put_and_group, temporary_server_index
+from tests.support.backends import clear_server_index, put_and_group, request_json, temporary_server_index
 from tests.support.backups import NOW, make_config_in
 from tests.support.cli import run_in_subprocess
 from tests.support.newsroom import make_full_story
@@ -194,3 +195,30 @@ def test_a_restore_leaves_out_exactly_the_stories_that_were_taken_down_since(tmp
         restored = {story.id for story in list_stories(index)}
     assert restored == {story.id for story in stories if story.site != "glint" and story not in taken_down}
     assert not (tmp_path / "work").exists()
+
+
+@on_server
+def test_pages_whose_stories_are_newer_than_the_backup_become_due_if_only_the_stories_were_deleted(
+    elasticsearch: str, config: Config, tmp_path: Path
+) -> None:
+    def store(story: Story) -> None:
+        put_and_group(index, [story])
+        index.put_pages([PageRecord(story.url, story.site, NOW, checked=NOW, story=story.id, etag="1")])
+
+    early, late, expired = make_stories("early", "late", "expired")
+    with temporary_server_index(elasticsearch) as address:
+        with closing(open_index(address, timeout_s=WAIT_LIMIT_S)) as index:
+            store(early)
+            store(expired)
+            index.delete([expired.id])
+            backup = create_backup(index, config, tmp_path / "backups", NOW)
+            store(late)
+        (name,) = request_json(f"{address}/_alias")
+        request_json(f"{elasticsearch}/{name}", "DELETE")
+
+        restore_to(address, backup, tmp_path / "new")
+        with closing(open_index(address, timeout_s=WAIT_LIMIT_S)) as index:
+            assert [story.id for story in list_stories(index)] == [early.id]
+            (due,) = index.due_pages(late.site, NOW, 10)
+            assert (due.url, due.story, due.etag) == (late.url, None, None)
+            assert find_loss(index) is None

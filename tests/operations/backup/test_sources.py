@@ -143,6 +143,29 @@ def test_settings_behind_a_link_out_of_the_project_are_missed_by_both_commands(d
         desk.restore(backup)
 
 
+@pytest.mark.parametrize("name", ["settings/secrets.toml", "spiders/mine.py", "middlewares.py"])
+def test_code_behind_a_link_out_of_the_project_makes_the_backup_incomplete(desk: Desk, name: str) -> None:
+    link = desk.home / name
+    link.parent.mkdir(exist_ok=True)
+    link.symlink_to(desk.write("../elsewhere/file"))
+    (omission,) = desk.back_up().manifest.omissions
+    assert f"{name}' is not in the backup: it is a link" in omission
+
+
+def test_a_linked_people_file_is_saved_and_not_missed(desk: Desk) -> None:
+    people_file = desk.home / "settings" / "people.toml"
+    desk.config = desk.config.model_copy(update={"people_file": people_file})
+    people_file.unlink(missing_ok=True)
+    people_file.symlink_to(desk.write("../elsewhere/people.toml"))
+    manifest = desk.back_up().manifest
+    assert "people/people.toml" in manifest.files
+    assert manifest.omissions == ()
+
+    people_file.resolve().unlink()
+    (omission,) = desk.back_up().manifest.omissions
+    assert "people.toml' is not in the backup" in omission
+
+
 def test_what_cannot_be_read_is_named_and_the_rest_is_backed_up(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
     writer = ArchiveWriter(desk.config.archive_dir, QUARANTINE)
     writer.write(make_numbered_page(1), "failed")

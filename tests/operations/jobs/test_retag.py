@@ -15,7 +15,7 @@ from aggregator.index import Index, Search, open_index, retag_queue
 from aggregator.index.query.nodes import Exact
 from aggregator.index.retag_queue import list_tasks
 from aggregator.model import Claim, Evidence, Mention, Story, TaggedPerson
-from aggregator.operations.jobs import retag as retag_job
+from aggregator.operations.jobs import retag
 from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add, Retire
@@ -139,7 +139,7 @@ def test_an_upgrade_replaces_tags_and_claims_and_nothing_else(upgraded_index: In
 def test_a_second_retagger_resumes_where_the_first_stopped(
     upgraded_index: Index, config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(retag_job, "BATCH_SIZE", 1)
+    monkeypatch.setattr(retag, "BATCH_SIZE", 1)
     QueueRetagger(upgraded_index, config).run_batch(NOW)
     assert run_queue(upgraded_index, config).read == 2
 
@@ -210,7 +210,7 @@ def test_a_custom_stage_without_retag_changes_the_claim_but_no_other_field(confi
 
 def test_the_new_tags_are_searchable_when_the_job_ends(upgraded_index: Index, config: Config) -> None:
     assert list_tagged_ids(upgraded_index, "odalys-merrowick") == []
-    retag_job.retag_job()(upgraded_index, config, NOW)
+    retag.retag_job()(upgraded_index, config, NOW)
     assert list_tagged_ids(upgraded_index, "odalys-merrowick") == [UNTAGGED.id]
 
 
@@ -264,7 +264,7 @@ def test_an_upgrade_runs_the_repairs_that_the_old_version_needs(
     monkeypatch.setattr(QueueRetagger, "_remove_placeholder_dates", lambda *_: repairs.add("dates"))
     monkeypatch.setattr(QueueRetagger, "_restore_summaries", lambda *_: repairs.add("summaries"))
     monkeypatch.setattr(QueueRetagger, "_free_false_duplicates", lambda *_: repairs.add("duplicates"))
-    monkeypatch.setattr(retag_job, "free_false_promotions", lambda *_: repairs.add("promotions") or 0)
+    monkeypatch.setattr(retag, "free_false_promotions", lambda *_: repairs.add("promotions") or 0)
     entry = index.get_entry(*retag_queue.VERSION_ENTRY)
     index.delete_entry(*retag_queue.VERSION_ENTRY, entry.version)
     if version:

@@ -4,8 +4,9 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.crawl.specs.loading import scan_sites
 from aggregator.errors import BadSetting
-from aggregator.operations.sites.catalogue import list_sites, load_news_spiders
+from aggregator.operations.sites.catalogue import list_sites
 from aggregator.operations.sites.writer import load_sites
 
 
@@ -24,7 +25,7 @@ def test_a_stored_check_marks_a_site_as_verified() -> None:
 
 
 def test_sites_are_loaded_from_several_packages() -> None:
-    assert {"glimmer", "tmz"} <= load_news_spiders(("aggregator.spiders", "aggregator.demo.spiders")).keys()
+    assert {"glimmer", "tmz"} <= scan_sites(("aggregator.spiders", "aggregator.demo.spiders")).news_spiders.keys()
 
 
 def test_a_missing_package_is_logged_once(caplog: pytest.LogCaptureFixture) -> None:

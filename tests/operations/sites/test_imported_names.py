@@ -14,10 +14,10 @@ from aggregator.operations.sites.spec import generate_spider
 from aggregator.operations.sites.writer import SiteWriter
 from aggregator.people import Gazetteer
 from aggregator.pipeline.outlet_name_writer import OutletNames
-from aggregator.search.context import AppContext
 from aggregator.search.sites import find_declared_name, has_only_feed_title, load_site_names, store_site_names
 from aggregator.spiders.base import NewsSpider
 from aggregator.utils.days import Clock
+from aggregator.web.context import AppContext
 from tests.support.articles import make_article_html
 from tests.support.mock_site import MockSite
 from tests.support.project import Project

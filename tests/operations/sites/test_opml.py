@@ -3,8 +3,9 @@
 import pytest
 
 from aggregator.crawl.discovery.candidates import SourceCandidates
+from aggregator.crawl.specs.loading import Spec
 from aggregator.errors import BadInput
-from aggregator.operations.sites.catalogue import SiteInfo, list_sites
+from aggregator.operations.sites.catalogue import list_sites
 from aggregator.operations.sites.opml import MAX_BYTES, MAX_FEEDS, Subscription, group_by_site, read_opml, write_opml
 from aggregator.operations.sites.spec import generate_spider
 from aggregator.spiders.base import NewsSpider
@@ -88,7 +89,7 @@ def test_the_name_of_an_outlet_is_the_same_after_import_and_export(title: str) -
     feed = "https://a.example.com/feed"
     namespace: dict[str, type[NewsSpider]] = {}
     exec(generate_spider("example", SourceCandidates(feeds=(feed,), title=title)), namespace)
-    site = SiteInfo("example", "", "en", "US", (feed,), (), (), None, outlet=namespace["Example"].outlet)
+    site = Spec("example", feeds=(feed,), outlet=namespace["Example"].outlet)
     assert read_opml(write_opml([site])) == (Subscription(title, feed),)
 
 

@@ -17,7 +17,7 @@ from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline.archive import packed, runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.archive.record_format import GZIP_WBITS, read_gzip_members
-from aggregator.pipeline.reprocess.replay import replay
+from aggregator.runs import replay
 from aggregator.utils.files import save
 from tests.support.archive_runs import write_past_run
 from tests.support.archived_pages import make_archived_page, make_replay_config

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.model import Notice, UnlinkedName
-from aggregator.pipeline.posts import same_post as identity
+from aggregator.pipeline.posts import same_post
 from tests.support.stories import make_clusterable_story, make_story
 
 FALL = make_clusterable_story("a", "Singer in hospital", "Doctors are treating a broken wrist after a fall.")
@@ -14,29 +14,29 @@ DEATH = make_clusterable_story("a", "Star dies at 78", "Her family has announced
 
 def test_other_news_with_a_new_date_is_another_post_unless_it_has_a_notice() -> None:
     names = (UnlinkedName("Nova Vale", "about", 1.0),)
-    assert not identity.is_same_post_at_url(replace(FALL, names=names), replace(DEATH, names=names))
-    assert identity.is_same_post_at_url(FALL, replace(DEATH, published=FALL.published))
-    assert identity.is_same_post_at_url(FALL, replace(DEATH, notices=(Notice("retraction", "We retract it."),)))
+    assert not same_post.is_same_post_at_url(replace(FALL, names=names), replace(DEATH, names=names))
+    assert same_post.is_same_post_at_url(FALL, replace(DEATH, published=FALL.published))
+    assert same_post.is_same_post_at_url(FALL, replace(DEATH, notices=(Notice("retraction", "We retract it."),)))
 
 
 def test_a_poorer_source_with_graver_news_is_not_ignored() -> None:
     headline = make_story("a", "Singer dies at 78", kind="headline")
-    assert not identity.is_same_post_at_url(FALL, headline)
-    assert identity.is_same_post_at_url(FALL, replace(headline, title="Shock for her fans"))
+    assert not same_post.is_same_post_at_url(FALL, headline)
+    assert same_post.is_same_post_at_url(FALL, replace(headline, title="Shock for her fans"))
 
 
 def test_a_redirect_to_an_unrelated_or_older_story_joins_nothing() -> None:
-    assert not identity.is_same_post_after_redirect(FALL, DEATH, FALL.url)
-    assert not identity.is_same_post_after_redirect(DEATH, replace(FALL, title="Star in hospital"), DEATH.url)
+    assert not same_post.is_same_post_after_redirect(FALL, DEATH, FALL.url)
+    assert not same_post.is_same_post_after_redirect(DEATH, replace(FALL, title="Star in hospital"), DEATH.url)
 
 
 def test_a_rewrite_has_the_time_of_its_post_and_comes_from_its_url() -> None:
     post, later = replace(FALL, published_precision="minute"), replace(DEATH, title="Singer dies in hospital")
     rewrite = replace(later, published=post.published)
-    assert identity.is_same_post_after_redirect(post, rewrite, post.url)
-    assert not identity.is_same_post_after_redirect(post, later, post.url)
-    assert not identity.is_same_post_after_redirect(post, rewrite, "https://news.example/latest")
-    assert not identity.is_same_post_after_redirect(post, replace(rewrite, first_seen=post.first_seen), post.url)
+    assert same_post.is_same_post_after_redirect(post, rewrite, post.url)
+    assert not same_post.is_same_post_after_redirect(post, later, post.url)
+    assert not same_post.is_same_post_after_redirect(post, rewrite, "https://news.example/latest")
+    assert not same_post.is_same_post_after_redirect(post, replace(rewrite, first_seen=post.first_seen), post.url)
 
 
 def test_a_date_in_a_url_is_not_the_number_of_a_post() -> None:
@@ -44,7 +44,7 @@ def test_a_date_in_a_url_is_not_the_number_of_a_post() -> None:
         make_story(f"20261105/{verb}", f"Nova Vale {verb}", kind="headline", published_precision="minute")
         for verb in ("sings", "marries")
     )
-    assert not identity.is_renamed(first, second)
+    assert not same_post.is_renamed(first, second)
 
 
 @pytest.mark.parametrize(
@@ -60,4 +60,4 @@ def test_a_rewording_with_a_new_date_is_the_same_post(title: str, is_same: bool)
         "a", "Theo Marsh arrested after fight in Porto bar", "Officers led the drummer away."
     )
     second = make_clusterable_story("a", title, "The drummer threw a stool, officers say.", at=2)
-    assert identity.is_same_post_at_url(first, second) is is_same
+    assert same_post.is_same_post_at_url(first, second) is is_same

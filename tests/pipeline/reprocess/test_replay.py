@@ -15,9 +15,9 @@ from aggregator.model import Page, Story, to_dict
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
-from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.runs import ProjectRun, replay
 from aggregator.stage import Item
 from aggregator.utils.file_locks import try_lock
 from pipelines.archive import Archive as ArchiveStage
@@ -239,7 +239,7 @@ def test_a_full_archive_stops_the_run_before_the_page_is_processed(config: Confi
     def raise_archive_full(_: Page) -> None:
         raise ArchiveFull("ARCHIVE_DIR: no room; make some")
 
-    with Run(config) as run:
+    with ProjectRun(config) as run:
         assert run._archive is not None
         run._archive.write = raise_archive_full  # type: ignore[method-assign,assignment]
         assert asyncio.run(process_page(run)).startswith("not stored")

@@ -6,7 +6,6 @@ import pytest
 
 from aggregator.index import Index, open_index
 from aggregator.model import Story
-from tests.conftest import index as index  # the empty one, which tests/search/conftest.py hides
 
 
 @pytest.fixture
@@ -20,3 +19,10 @@ def store(tmp_path: Path) -> Iterator[Callable[..., Index]]:
             return index
 
         yield load
+
+
+@pytest.fixture
+def index(tmp_path):
+    """An empty embedded index, in place of the filled one of tests/search/."""
+    with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
+        yield index

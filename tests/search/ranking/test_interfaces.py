@@ -1,4 +1,4 @@
-"""The command, the API and Python order events by weight or by heat."""
+"""The command, the API and Python order events by weight or by heat, and leave out withdrawn ones."""
 
 import json
 from datetime import UTC, datetime
@@ -11,33 +11,55 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from tests.support.cli import run_in_subprocess
 from tests.support.headlines import make_tagged_story
+from tests.support.stories import make_person
 from tests.support.web import make_app, make_client
 
 BY_WEIGHT, BY_HEAT = ["split", "coat"], ["coat", "split"]
+LATER = 20_000  # days
+REMOVED = datetime(2026, 11, 1, tzinfo=UTC)
 
 
 @pytest.fixture
 def index(store) -> Index:
     """An index whose stories are dated in the future, so that their heat does not depend on the clock."""
-    later = 20_000
     return store(
-        make_tagged_story("split", "Zora Quill files for divorce from her husband", later),
-        make_tagged_story("coat", "Why the coat is green:", later),
-        make_tagged_story("coat-2", "Why the coat is green:", later, "coat"),
-        make_tagged_story("gone", "Milo Vance sells his boat", later, removed=datetime(2026, 11, 1, tzinfo=UTC)),
+        make_tagged_story("split", "Zora Quill files for divorce from her husband", LATER),
+        make_tagged_story("coat", "Why the coat is green:", LATER),
+        make_tagged_story("coat-2", "Why the coat is green:", LATER, "coat"),
+        make_tagged_story("gone", "Milo Vance sells his boat", LATER, removed=REMOVED),
     )
 
 
 @pytest.mark.parametrize(("query", "ids"), [("", BY_HEAT), ("&sort=weight", BY_WEIGHT)])
 def test_the_api_sorts_by_heat_by_default_and_by_weight_on_request(index: Index, query: str, ids: list[str]) -> None:
     events = make_client(make_app(index)).get(f"/api/v1/clusters?limit=5{query}").json()
-    assert [event["id"] for event in events if event["id"] != "gone"] == ids
+    assert [event["id"] for event in events] == ids
+
+
+def test_the_events_of_a_celebrity_lack_withdrawn_ones(store) -> None:
+    people = (make_person("odalys-merrowick"),)
+    index = store(
+        make_tagged_story("song", "A new song is out", LATER, people=people),
+        make_tagged_story("yacht", "A yacht is sold", LATER, people=people, removed=REMOVED),
+    )
+    events = make_client(make_app(index)).get("/api/v1/celebrities/odalys-merrowick/clusters").json()
+    assert [event["id"] for event in events] == ["song"]
+
+
+@pytest.mark.parametrize("sort", ["heat", "weight"])
+def test_python_lists_an_event_whose_first_story_has_moved_to_another(store, tmp_path: Path, sort: str) -> None:
+    store(
+        make_tagged_story("boat", "Milo Vance sells his boat", LATER, "house"),
+        make_tagged_story("boat-2", "Milo Vance has sold his boat", LATER, "boat"),
+    )
+    with aggregator.open(f"embedded:{tmp_path}") as news:
+        assert sorted(event.id for event in news.clusters(sort=sort)) == ["boat", "house"]
 
 
 def test_python_sorts_by_weight_on_request(index: Index, tmp_path: Path) -> None:
     with aggregator.open(f"embedded:{tmp_path}") as news:
         assert [event.id for event in news.clusters(sort="weight")] == BY_WEIGHT
-        assert news.clusters()[0].id == BY_HEAT[0]
+        assert [event.id for event in news.clusters()] == BY_HEAT
         with pytest.raises(BadInput, match="unknown sort order"):
             news.clusters(sort="size")
 

@@ -7,7 +7,10 @@ from threading import Event
 
 from aggregator.utils.store.holder import LeaseHolder
 
-PRINT_HOLDER = "import json; from aggregator.utils.store.holder import LeaseHolder; print(json.dumps(LeaseHolder.current().to_dict()))"
+PRINT_HOLDER = (
+    "import json; from aggregator.utils.store.holder import LeaseHolder; "
+    "print(json.dumps(LeaseHolder.current().to_dict()))"
+)
 
 
 def test_the_current_process_has_not_ended() -> None:

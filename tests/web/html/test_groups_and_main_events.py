@@ -12,7 +12,7 @@ from aggregator.index import Index
 from aggregator.model import Mention, Story
 from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.entry import Alias, Group, Relationship
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.gazetteer_entries import make_entry
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import make_named_person, make_story, unique_body

@@ -11,7 +11,7 @@ from aggregator.index import Index
 from aggregator.model import Evidence, Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Group
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.gazetteer_entries import make_entry
 from tests.support.newsroom import NOON
 from tests.support.stories import make_named_person, make_story

@@ -11,7 +11,7 @@ from aggregator.config import Config
 from aggregator.demo import PEOPLE
 from aggregator.index import open_index
 from aggregator.people import load
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import ODALYS

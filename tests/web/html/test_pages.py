@@ -9,7 +9,7 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Notice
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.html.files import WELL_KNOWN_PATHS
 from aggregator.web.requests.headers import POLICY
 from aggregator.web.views.front import EVENTS_PER_PAGE, LINE_EVENTS

@@ -11,8 +11,8 @@ from aggregator.index import Index
 from aggregator.model import Attribution, Evidence, Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.search.context import AppContext
 from aggregator.web.app import create_app
+from aggregator.web.context import AppContext
 from tests.support.newsroom import NOON, ODALYS, make_full_story
 from tests.support.stories import unique_body
 from tests.support.web import NOW, get_page, get_text, make_app, make_client

@@ -9,7 +9,7 @@ from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Entry
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.newsroom import make_full_story
 from tests.support.stories import unique_body
 from tests.support.web import (

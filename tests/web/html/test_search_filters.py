@@ -9,7 +9,7 @@ from aggregator.config import Config
 from aggregator.model import TaggedPerson
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.newsroom import NOON
 from tests.support.stories import make_story, unique_body

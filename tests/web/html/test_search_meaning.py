@@ -11,7 +11,7 @@ from aggregator.config import Config
 from aggregator.model import TaggedPerson
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.readers import ReaderState
 from aggregator.web.views.followed import followed_searches
 from tests.support.backends import BACKENDS, open_filled_index

@@ -13,7 +13,7 @@ from aggregator.index.audit_log import load_changes, log_change
 from aggregator.model import UnlinkedName
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.people import load
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.manage.people import MAX_NAME_CHARS
 from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser, get_notices

@@ -10,8 +10,8 @@ from lxml.html import HtmlElement
 from aggregator.config import Config
 from aggregator.digest import file_name, render
 from aggregator.digest.formats import FILE_FORMATS, Format
+from aggregator.digest.service import DigestService
 from aggregator.index import Index
-from aggregator.watch.digests import DigestService
 from tests.support.durations import DAY, HOUR
 from tests.support.forms import DRAFT_PATH, FormUser, list_lead_outlets
 from tests.support.newsroom import NOON
@@ -47,7 +47,7 @@ def edit_draft(user: FormUser) -> HtmlElement:
 @pytest.mark.parametrize("form", FILE_FORMATS)
 def test_anybody_gets_the_file_that_the_command_writes(user: FormUser, settings: dict[str, Any], form: Format) -> None:
     config = Config.load().model_copy(update=settings)
-    edition = DigestService(user.index, config, NOW.now).get_digest(NOON.date() - DAY, None).edition
+    edition = DigestService(user.index, config, NOW.now).get_digest(NOON.date() - DAY).edition
     response = download(user, user.open(YESTERDAY), form)
     assert response.text == render(edition, form, web=config.web_address, name=config.web_name)
     assert response.headers["content-disposition"] == f'attachment; filename="{file_name(edition, form)}"'

@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from aggregator.config import Config
-from aggregator.operations.jobs.digests import write_and_send
+from aggregator.operations.jobs import maintenance
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.forms import DRAFT_PATH, FormUser, get_notices, list_lead_outlets, parse_last_mail
 from tests.support.mail import Mailbox
@@ -26,7 +26,7 @@ def stories(user: FormUser) -> None:
 
 
 def run_schedule(user: FormUser, settings: dict[str, Any], days: int = 0) -> None:
-    write_and_send(user.index, Config.load().model_copy(update=settings), NEXT_MORNING + days * DAY)
+    maintenance.digest(user.index, Config.load().model_copy(update=settings), NEXT_MORNING + days * DAY)
 
 
 def test_the_scheduled_digest_has_the_edits_and_escapes_notes(

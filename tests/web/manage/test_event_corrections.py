@@ -10,7 +10,7 @@ from aggregator.index import Index
 from aggregator.index.query.nodes import Exact
 from aggregator.people import load
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser, get_notices
 from tests.support.lawsuit_story import load_story

@@ -8,12 +8,13 @@ import pytest
 from aggregator.channels import parse_channel
 from aggregator.channels.consent import ask_for_consent
 from aggregator.config import Config
+from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.watch import Watch, add_watch, remove_watch, update_watch
 from aggregator.watch.checks import check_watches
-from aggregator.watch.digests import DigestService
 from aggregator.watch.store import unsubscribed_channels
 from aggregator.web.manage import mail_limits
+from tests.support.digest_series import send_all_due
 from tests.support.durations import DAY
 from tests.support.forms import EXTERNAL_ADDRESS, FormUser, find_link_in_last_mail, get_notices, get_only_watch
 from tests.support.mail import Mailbox
@@ -48,7 +49,7 @@ def test_a_watch_sends_only_after_the_recipient_confirms(
         add_stories(user.index, [make_outlet_story(f"site{days}", NOON + (days - 1) * DAY)])
         config = Config.load().model_copy(update=settings | {"digest_to": ()})
         check_watches(user.index, config, NOON + days * DAY)
-        list(DigestService(user.index, config, NOON + days * DAY).send_due())
+        list(send_all_due(DigestService(user.index, config, NOON + days * DAY)))
 
     settings["people_file"].write_text(PEOPLE, encoding="utf-8")
     user.sign_in()

@@ -7,10 +7,11 @@ from lxml.html import HtmlElement
 
 from aggregator.config import Config
 from aggregator.digest.sending.recipients import load_recipients
+from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.audit_log import load_changes
-from aggregator.watch.digests import DigestService
 from aggregator.web.manage import mail_limits
+from tests.support.digest_series import send_all_due
 from tests.support.durations import DAY, HOUR
 from tests.support.forms import DRAFT_PATH, EXTERNAL_ADDRESS, FormUser, find_link_in_last_mail, get_notices
 from tests.support.mail import Mailbox
@@ -37,7 +38,7 @@ def send_due(index: Index, settings: dict[str, Any], mailbox: Mailbox, days: int
     """Add a story to a day from today on, and run the job on the morning after it. Return who got a mail."""
     before = len(mailbox.recipients)
     add_stories(index, [make_outlet_story(f"day{days}", NOON + days * DAY)])
-    list(DigestService(index, Config.load().model_copy(update=settings), NEXT_MORNING + days * DAY).send_due())
+    list(send_all_due(DigestService(index, Config.load().model_copy(update=settings), NEXT_MORNING + days * DAY)))
     return [address for (address,) in mailbox.recipients[before:]]
 
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from aggregator.config import Config
-from aggregator.operations.jobs.digests import write_and_send
+from aggregator.operations.jobs import maintenance
 from tests.support.durations import DAY, HOUR
 from tests.support.forms import DRAFT_PATH, FormUser, get_notices, list_lead_outlets, parse_last_mail
 from tests.support.mail import Mailbox
@@ -20,7 +20,7 @@ YESTERDAY = "/editor/2026-11-19"
 
 def run_schedule(user: FormUser, settings: dict[str, Any], days: int) -> None:
     """Send the digest of the day that is so many days after today."""
-    write_and_send(user.index, Config.load().model_copy(update=settings), NOON + days * DAY + 18 * HOUR)
+    maintenance.digest(user.index, Config.load().model_copy(update=settings), NOON + days * DAY + 18 * HOUR)
 
 
 def miss_a_day(user: FormUser, settings: dict[str, Any], days_ago: int) -> None:

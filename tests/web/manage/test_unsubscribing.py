@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.channels.subscriptions import get_subscription
 from aggregator.config import Config
-from aggregator.operations.jobs.digests import write_and_send
+from aggregator.operations.jobs import maintenance
 from aggregator.watch import Watch, add_watch
 from tests.support.durations import DAY, HOUR
 from tests.support.forms import FormUser
@@ -22,14 +22,14 @@ def test_a_digest_goes_out_with_starttls_and_a_login_until_one_click_stops_it(
 ) -> None:
     config = Config.load().model_copy(update=settings | {"mail_user": USER, "mail_password": PASSWORD})
     add_stories(user.index, [make_outlet_story("quay"), make_outlet_story("pier", NOON + DAY)])
-    write_and_send(user.index, config, NOON + 18 * HOUR)
+    maintenance.digest(user.index, config, NOON + 18 * HOUR)
     assert mailbox.secure == [True]
     assert mailbox.logins == [(USER, PASSWORD)]
     (mail,) = mailbox.mails
     url = mail["List-Unsubscribe"].split(",")[0].strip("<> ")
     field, value = mail["List-Unsubscribe-Post"].split("=")
     assert user.client.post(url, data={field: value}).status_code == 200
-    write_and_send(user.index, config, NOON + DAY + 18 * HOUR)
+    maintenance.digest(user.index, config, NOON + DAY + 18 * HOUR)
     assert len(mailbox.mails) == 1
 
 

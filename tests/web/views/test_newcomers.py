@@ -19,7 +19,7 @@ from aggregator.model import UnlinkedName
 from aggregator.people import load
 from aggregator.people.gazetteer.changes.operations import Retire
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from aggregator.web.requests import api_keys, body_limit
 from tests.support.backends import fill_index
 from tests.support.index_copy import open_index_copy

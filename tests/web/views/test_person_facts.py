@@ -11,7 +11,7 @@ from aggregator.index import Index
 from aggregator.index.query.nodes import Everything
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import FROM_LIST, Provenance, Relationship
-from aggregator.search.context import AppContext
+from aggregator.web.context import AppContext
 from tests.support.bands import make_band_gazetteer, make_band_story
 from tests.support.gazetteer_entries import make_entry
 from tests.support.newsroom import NOON, make_full_story

@@ -1,0 +1,1 @@
+"""Imports people from tables and lists of names."""

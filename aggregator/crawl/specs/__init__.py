@@ -1,0 +1,1 @@
+"""Loads the spiders in SPIDER_MODULES, checks their attributes, and describes each site by its spec."""

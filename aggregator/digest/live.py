@@ -1,0 +1,61 @@
+"""Composes the general digest of any day from the current index, for web pages. Unlike a stored one, it can change."""
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date
+
+from aggregator.digest.editing import apply_edits, find_edits
+from aggregator.digest.edition import Edition
+from aggregator.digest.selection import NEWS, Backlog, DayStories, TopEvents, gather, period_query
+from aggregator.digest.service import DigestService
+from aggregator.digest.top_events import find_top_events
+from aggregator.digest.updates import update_edition
+from aggregator.index import Search
+from aggregator.index.query.nodes import all_of
+from aggregator.search.ranking.events import NOT_WITHDRAWN
+
+
+def compose_live(digests: DigestService, day: date) -> Edition:
+    """Return the digest of all stories of a day."""
+    composer = digests.composer
+    edition = composer.build_edition(_gather(digests, day), composer.make_reader())
+    return _add_public_edits(digests, edition)
+
+
+def compose_top_events(
+    digests: DigestService, day: date, followed: Collection[str], first_day: date | None = None
+) -> Edition:
+    """Return a digest of the likely top events alone. It has no stories by celebrity, which take most of the time.
+
+    followed: the ids of people who get a section of their own. first_day: makes the digest cover several days.
+    """
+    composer, max_events = digests.composer, digests.config.digest_events
+    reader = composer.make_reader(followed)
+    leading = find_top_events(digests.index, day, digests.clock, reader, first_day, max_events=max_events)
+    stories = _gather(digests, day, leading, Backlog(first_day) if first_day else None)
+    edition = composer.build_edition(stories, reader, with_sections=False)
+    if first_day:
+        edition = _count_all_stories(digests, edition)
+    return _add_public_edits(digests, edition)
+
+
+def _gather(
+    digests: DigestService, day: date, leading: TopEvents | None = None, backlog: Backlog | None = None
+) -> DayStories:
+    shown = digests.store.shown_before(backlog.first_day if backlog else day)
+    return replace(gather(digests.index, day, digests.clock, leading=leading, backlog=backlog), shown=shown)
+
+
+def _count_all_stories(digests: DigestService, edition: Edition) -> Edition:
+    """Return the edition with the numbers of all stories of its days, and not only of those that were read."""
+    query = all_of(period_query(edition.start, edition.until, digests.clock.zone), NEWS, NOT_WITHDRAWN)
+    originals = digests.index.search(Search(query, limit=0)).total
+    total = digests.index.search(Search(query, limit=0, deduplicated=False)).total
+    return replace(edition, stories=originals, duplicates=total - originals)
+
+
+def _add_public_edits(digests: DigestService, edition: Edition) -> Edition:
+    """Return the edition with its updates, and with the editors' changes to each day whose digest has gone out."""
+    if edits := find_edits(digests.index, edition, is_private=lambda day: not digests.has_gone_out(day)):
+        edition = apply_edits(digests.index, edition, edits, digests.clock)
+    return update_edition(digests.index, edition, digests.now)

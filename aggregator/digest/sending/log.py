@@ -1,0 +1,207 @@
+"""Records which digests were sent to which channel, so that none is sent twice."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime, timedelta
+from hashlib import blake2b
+from typing import Literal
+from uuid import uuid4
+
+from aggregator.channels.message import NotDelivered
+from aggregator.channels.retries import RetryDecision, RetryPolicy
+from aggregator.index import Index
+from aggregator.model import from_dict, to_dict
+from aggregator.utils.days import days_between
+
+KIND = "alert"  # in the key-value store; the state of watches has the same, and removing a watch deletes its logs
+MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
+SENDING_TIMEOUT = timedelta(minutes=10)  # a process that has not ended its attempt after this long counts as dead
+MAX_AHEAD = timedelta(days=1)  # an attempt that is further in the future came from a wrong clock
+FIRST_BACKOFF = timedelta(minutes=15)  # it doubles with each failure
+MAX_BACKOFF = timedelta(hours=4)
+RETRIES = RetryPolicy(FIRST_BACKOFF, MAX_BACKOFF)
+MAX_DAYS = 60  # that are recorded
+
+State = Literal["sending", "delivered", "failed"]
+
+
+@dataclass(frozen=True, slots=True)
+class DigestAttempt:
+    """The latest attempt to send a day's digest. id: of its message. at: the last change. failures: consecutive.
+
+    is_alone: it was sent without the days that the channel had missed before it, which are still due.
+    retry: after a failure, the earliest time for the next attempt. Earlier releases didn't record it.
+    """
+
+    state: State
+    id: str
+    at: datetime
+    failures: int = 0
+    is_alone: bool = False
+    retry: datetime | None = None
+
+    def counts_as_sent(self, now: datetime) -> bool:
+        """Whether it was delivered, or another process is delivering it."""
+        return self.blocks_sending(now, resend=False, ignore_backoff=True)
+
+    def blocks_sending(self, now: datetime, *, resend: bool, ignore_backoff: bool) -> bool:
+        if self.at > now + MAX_AHEAD:  # the clock was wrong then
+            return False
+        if self.state == "delivered":
+            return not resend
+        if self.state == "sending":
+            return now - self.at < SENDING_TIMEOUT
+        retry = self.retry or self.at + RETRIES.pause(self.failures)
+        return not ignore_backoff and now < retry
+
+
+@dataclass(frozen=True, slots=True)
+class DigestAttempts:
+    """The stored entry of one channel. days: by ISO date. first_due: the first day for which it was due a digest."""
+
+    channel: str
+    days: Mapping[str, DigestAttempt] = field(default_factory=dict)
+    first_due: date | None = None
+
+    def sent_days(self, now: datetime) -> set[date]:
+        return {date.fromisoformat(day) for day, attempt in self.days.items() if attempt.counts_as_sent(now)}
+
+
+@dataclass(frozen=True)
+class DigestLog:
+    """The deliveries of one series of digests to one channel. series: the name of a watch, or "digest"."""
+
+    index: Index
+    series: str
+    channel: str
+
+    @property
+    def key(self) -> str:
+        """Its key in the key-value store."""
+        return f"digest:{self.series}:{blake2b(self.channel.encode(), digest_size=8).hexdigest()}"
+
+    def get_state(self, day: date) -> State | None:
+        """Return the state of the latest attempt to send the digest of a day, or None if there was none."""
+        attempt = self._attempt(day)
+        return attempt.state if attempt else None
+
+    def is_unfinished(self, day: date) -> bool:
+        """Whether sending the digest of a day was attempted without success."""
+        return self.get_state(day) in ("sending", "failed")
+
+    def is_failing(self) -> bool:
+        """Whether the attempt for the latest day failed."""
+        days = self._load()[0].days
+        return bool(days) and days[max(days)].state == "failed"
+
+    def was_sent(self, day: date, now: datetime) -> bool:
+        """Whether the digest of a day was delivered, or another process is delivering it."""
+        attempt = self._attempt(day)
+        return attempt is not None and attempt.counts_as_sent(now)
+
+    def covers(self, day: date) -> bool:
+        """Whether the channel was due digests by this day, and the log still reaches back to it."""
+        attempts, _ = self._load()
+        if any(other <= day.isoformat() for other in attempts.days):
+            return True
+        return len(attempts.days) < MAX_DAYS and attempts.first_due is not None and attempts.first_due <= day
+
+    def first_unsent_day(self, day: date, now: datetime) -> date:
+        """Return the day after the last digest before `day` that was sent with all missed days.
+
+        If there is none, that is the first day that was due.
+        """
+        attempts, _ = self._load()
+        earlier = {other: attempt for key, attempt in attempts.days.items() if (other := date.fromisoformat(key)) < day}
+        sent = [other for other, attempt in earlier.items() if attempt.counts_as_sent(now) and not attempt.is_alone]
+        if sent:
+            return max(sent) + timedelta(days=1)
+        return min(day, attempts.first_due or day, *earlier)
+
+    def unsent_days(self, first_day: date, day: date, now: datetime) -> tuple[date, ...]:
+        """Return the days from `first_day` to the one before `day` whose digests were not sent."""
+        sent = self._load()[0].sent_days(now)
+        return tuple(other for other in days_between(first_day, day)[:-1] if other not in sent)
+
+    def record_due(self, day: date) -> None:
+        """Remember the first day of a new channel, so that it misses no later day even if this one is empty."""
+        attempts, version = self._load()
+        if version is None:
+            self.index.put_entry(KIND, self.key, to_dict(replace(attempts, first_due=day)), None)
+
+    def should_send(self, day: date, now: datetime, *, resend: bool, ignore_backoff: bool) -> bool:
+        attempt = self._attempt(day)
+        return attempt is None or not attempt.blocks_sending(now, resend=resend, ignore_backoff=ignore_backoff)
+
+    def record_start(
+        self, day: date, message_id: str, now: datetime, *, resend: bool, ignore_backoff: bool, is_alone: bool = False
+    ) -> str | None:
+        """Returns the message id to use, or None if the digest must not be sent now.
+
+        If an earlier attempt may have arrived, that is its id, so that the receiver can recognise the repetition.
+        Otherwise a digest that is resent on purpose gets a new id, because receivers drop one that they have seen.
+        """
+        if resend:
+            message_id = uuid4().hex
+        for _ in range(MAX_ATTEMPTS):
+            attempts, version = self._load()
+            previous = attempts.days.get(day.isoformat())
+            if previous and previous.blocks_sending(now, resend=resend, ignore_backoff=ignore_backoff):
+                return None
+            attempt = DigestAttempt("sending", message_id, now, is_alone=is_alone)
+            if previous and previous.state != "delivered":
+                attempt = replace(attempt, id=previous.id, failures=previous.failures)
+            if self._save(attempts, [day], attempt, version):
+                return attempt.id
+        return None
+
+    def record_failure(self, day: date, error: NotDelivered, now: datetime) -> RetryDecision:
+        """Record that an attempt has failed, and return what follows from that."""
+        attempt = self._attempt(day)
+        failures = attempt.failures + 1 if attempt else 1
+        decision = RETRIES.decide(error, failures, now)
+        self.record_end(day, "failed", now, retry=decision.retry)
+        return decision
+
+    def record_end(
+        self, day: date, state: State, now: datetime, *, first_day: date | None = None, retry: datetime | None = None
+    ) -> None:
+        """Record how an attempt has ended.
+
+        first_day: that of a digest for several days. Once it is delivered, all of them count as delivered.
+        """
+        days = days_between(first_day, day) if first_day and state == "delivered" else [day]
+        for _ in range(MAX_ATTEMPTS):
+            attempts, version = self._load()
+            attempt = attempts.days.get(day.isoformat())
+            if attempt is None:
+                return
+            failures = attempt.failures + 1 if state == "failed" else 0
+            ended = replace(attempt, state=state, at=now, failures=failures, retry=retry)
+            if self._save(attempts, days, ended, version):
+                return
+
+    def _attempt(self, day: date) -> DigestAttempt | None:
+        attempts, _ = self._load()
+        return attempts.days.get(day.isoformat())
+
+    def _load(self) -> tuple[DigestAttempts, int | None]:
+        entry = self.index.get_entry(KIND, self.key)
+        if entry is None:
+            return DigestAttempts(self.channel), None
+        return from_dict(DigestAttempts, entry.value), entry.version
+
+    def _save(
+        self, attempts: DigestAttempts, days: Iterable[date], attempt: DigestAttempt, version: int | None
+    ) -> bool:
+        """Returns False if another process has changed the entry meanwhile."""
+        by_day = {**attempts.days, **{day.isoformat(): attempt for day in days}}
+        changed = replace(attempts, days=dict(sorted(by_day.items())[-MAX_DAYS:]))
+        return self.index.put_entry(KIND, self.key, to_dict(changed), version) is not None
+
+
+def channels_sent_since(index: Index, series: str, day: date, now: datetime) -> set[str]:
+    """Return the channels that were sent the digest of a day, or a later one of the series."""
+    entries = (entry for entry in index.list_entries(KIND) if entry.key.startswith(f"digest:{series}:"))
+    logs = (from_dict(DigestAttempts, entry.value) for entry in entries)
+    return {log.channel for log in logs if any(sent >= day for sent in log.sent_days(now))}

@@ -1,0 +1,96 @@
+"""Opens the runs of crawls, replays and imports, and connects them to the schedule, the watches and the takedowns.
+
+This is the only place where those meet, so `pipeline/`, `crawl/` and `spiders/` import neither `watch/` nor
+`operations/`. Few runs mute or take down anything, so that code is imported when it is needed.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable, Collection, Mapping, Sequence
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from aggregator.config import Config, project
+from aggregator.crawl.schedule.crawl_leases import CrawlLeases
+from aggregator.crawl.specs.loading import scan_sites
+from aggregator.index.lost_stories import find_loss
+from aggregator.index.takedowns import Takedown
+from aggregator.model import Story
+from aggregator.pipeline.archive.runs import unfinished_files
+from aggregator.pipeline.run import Run
+from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.utils.counts import pluralize
+from aggregator.utils.store.lease import LeaseLost
+
+if TYPE_CHECKING:
+    from scrapy.crawler import Crawler
+
+log = logging.getLogger(__name__)
+
+
+class ProjectRun(Run):
+    """A `Run` with all that it needs. A command uses it as a context manager, and Scrapy's components call `of`."""
+
+    @classmethod
+    def of(cls, crawler: "Crawler") -> Run:
+        """Return the run of this process. The first crawler opens it, and the last one closes it."""
+        run = Run._current
+        if run is None:
+            run = Run._current = cls(Config.from_settings(crawler.settings))
+            if loss := find_loss(run.index):  # `aggregator crawl` opens its own run, and prints this
+                log.warning("%s", loss.message)
+        run.add_crawler(crawler)
+        return run
+
+    def open_leases(self, on_lost: Callable[[LeaseLost], None], due: datetime | None) -> CrawlLeases:
+        return CrawlLeases(self.index, on_lost, due)
+
+    def list_site_domains(self) -> Mapping[str, frozenset[str]]:
+        from aggregator.crawl.specs.project_sites import list_site_domains
+
+        return list_site_domains(self.config)
+
+    def mute_new_matches(self, story: Story, topics: Collection[str]) -> None:
+        from aggregator.watch.muting import mute_new_matches
+
+        mute_new_matches(self.index, self.config, story, topics)
+
+    def mute_restored(self, story: Story) -> None:
+        from aggregator.watch.muting import mute_stories
+
+        mute_stories(self.index, [story], datetime.now(UTC))
+
+    def take_down(self, takedown: Takedown) -> None:
+        from aggregator.operations.takedown.forget import take_down
+
+        take_down(self.config, self.index, takedown)
+
+
+def replay(config: Config, paths: Sequence[Path]) -> Mapping[str, CrawlCounts]:
+    """Send archive files through the pipeline. Returns the statistics by site.
+
+    Raises the error that stopped the run (ArchiveFull, IndexUnavailable). Unfinished files stay where they are.
+    """
+    from aggregator.pipeline.reprocess.replay import Replay  # few crawls have anything to replay
+
+    with ProjectRun(config, archives=False) as run:
+        project.activate()
+        spiders = scan_sites(config.spider_modules).spiders
+        asyncio.run(Replay(run, spiders).replay_files(paths))
+    if run.error:
+        raise run.error
+    return run.site_counts
+
+
+def replay_unfinished(config: Config, report: Callable[[str], None]) -> Mapping[str, CrawlCounts]:
+    """Index the pages that interrupted runs archived but did not index. Returns the statistics by site.
+
+    Raises ArchiveFull or IndexUnavailable; the files then stay where they are.
+    """
+    paths = unfinished_files(config.archive_dir)
+    if not paths:
+        return {}
+    earlier_runs = pluralize(len(paths), "earlier run that was", "earlier runs that were")
+    report(f"finishing {earlier_runs} interrupted")
+    return replay(config, paths)

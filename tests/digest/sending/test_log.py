@@ -1,0 +1,96 @@
+"""The record of which digests a channel has received."""
+
+import pytest
+
+from aggregator.digest.sending.log import FIRST_BACKOFF, MAX_AHEAD, SENDING_TIMEOUT, DigestAttempt, DigestLog
+from tests.support.durations import DAY, MINUTE
+from tests.support.newsroom import NOON
+
+TODAY = NOON.date()
+
+
+@pytest.fixture
+def log(index):
+    return DigestLog(index, "digest", "mail:ada@example.org")
+
+
+def start(log, message_id="first", day=TODAY, resend=False):
+    return log.record_start(day, message_id, NOON, resend=resend, ignore_backoff=True)
+
+
+@pytest.mark.parametrize(
+    ("state", "age", "is_blocking"),
+    [
+        ("delivered", 30 * DAY, True),
+        ("delivered", -MAX_AHEAD, True),
+        ("delivered", -MAX_AHEAD - MINUTE, False),
+        ("sending", SENDING_TIMEOUT - MINUTE, True),
+        ("sending", SENDING_TIMEOUT, False),
+        ("failed", FIRST_BACKOFF - MINUTE, True),
+        ("failed", FIRST_BACKOFF, False),
+    ],
+)
+def test_an_earlier_attempt_blocks_sending_depending_on_its_state_and_age(state, age, is_blocking):
+    attempt = DigestAttempt(state, "id", NOON - age, failures=1)
+    assert attempt.blocks_sending(NOON, resend=False, ignore_backoff=False) is is_blocking
+
+
+def test_a_day_that_another_process_is_sending_cannot_be_started(log):
+    assert start(log) == "first"
+    assert start(log, "second") is None
+
+
+@pytest.mark.parametrize(("state", "keeps_id"), [("failed", True), ("delivered", False)])
+def test_a_retry_keeps_the_message_id_and_a_resend_does_not(log, state, keeps_id):
+    start(log)
+    log.record_end(TODAY, state, NOON)
+    message_id = start(log, "first", resend=True)
+    assert message_id
+    assert (message_id == "first") is keeps_id
+
+
+@pytest.mark.parametrize(("state", "is_sent"), [("failed", False), ("delivered", True)])
+def test_the_end_of_an_attempt_is_recorded(log, state, is_sent):
+    start(log)
+    log.record_end(TODAY, state, NOON, first_day=TODAY - DAY)
+    assert log.was_sent(TODAY, NOON) is is_sent
+    assert log.was_sent(TODAY - DAY, NOON) is is_sent
+    assert log.is_unfinished(TODAY) is not is_sent
+    assert not log.is_unfinished(TODAY - DAY)
+    assert log.is_failing() is not is_sent
+
+
+def test_the_end_of_an_unknown_attempt_is_ignored(log):
+    log.record_end(TODAY, "failed", NOON)
+    assert not log.is_failing()
+
+
+def test_the_first_unsent_day_follows_the_last_delivery_before_the_given_day(log):
+    for days_ago, state in ((4, "delivered"), (2, "failed"), (0, "delivered")):
+        start(log, day=TODAY - days_ago * DAY)
+        log.record_end(TODAY - days_ago * DAY, state, NOON)
+    assert log.first_unsent_day(TODAY, NOON) == TODAY - 3 * DAY
+
+
+def test_a_write_that_conflicts_with_another_process_is_retried(log, index, monkeypatch):
+    def fail_next_write():
+        monkeypatch.setattr(index, "put_entry", lambda *_: monkeypatch.undo())
+
+    fail_next_write()
+    start(log)
+    assert log.is_unfinished(TODAY)
+    fail_next_write()
+    log.record_end(TODAY, "delivered", NOON)
+    assert not log.is_unfinished(TODAY)
+
+
+def test_a_user_can_retry_a_failed_digest_at_once():
+    assert not DigestAttempt("failed", "id", NOON, failures=1).blocks_sending(NOON, resend=False, ignore_backoff=True)
+
+
+def test_each_failure_doubles_the_backoff(log):
+    for _ in range(2):
+        start(log)
+        log.record_end(TODAY, "failed", NOON)
+    assert not log.should_send(TODAY, NOON + FIRST_BACKOFF, resend=False, ignore_backoff=False)
+    assert log.should_send(TODAY, NOON + 2 * FIRST_BACKOFF, resend=False, ignore_backoff=False)
