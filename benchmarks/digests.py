@@ -105,8 +105,8 @@ def _parse(row: Row) -> Story:
 
 def score_run(run: Row, rows: Sequence[Row], news: Sequence[Row], scores: Mapping[str, SeriesScore]) -> None:
     """Add each day to the score of each series. The digest before the first day is only remembered."""
-    by_id = {row["id"]: row for row in rows}
-    labels = {by_id[id]["url"]: label for label in news for id in label["stories"]}
+    stored_urls = {row["id"]: _parse(row).url for row in rows}  # an import repairs "&amp;" in an address
+    labels = {stored_urls[id]: label for label in news for id in label["stories"]}
     judges = {series: DigestJudge(labels) for series in scores}
     days = list(map(date.fromisoformat, run["days"]))
     for series, edition in compose_digests(rows, [days[0] - timedelta(days=1), *days]):
