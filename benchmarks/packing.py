@@ -26,9 +26,9 @@ from aggregator.pipeline.archive import packed, runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.archive.lookup import find_pages
 from aggregator.pipeline.archive.page_removal import remove_pages
-from aggregator.pipeline.recheck import RECHECK_AGES_H
 from benchmarks import labelled
 from benchmarks.results import Results
+from settings import RECHECK_AGES_H
 from tests.support.archive_runs import FETCHED, write_past_run
 
 START = FETCHED.replace(hour=0, minute=0)

@@ -8,7 +8,6 @@ from aggregator.drops import TakedownRequested
 from aggregator.model import PageRecord
 from aggregator.utils.pauses import growing_pause
 
-RECHECK_AGES_H = (1.0, 6.0, 24.0, 72.0)  # hours after publication; most corrections are made on the first day
 MAX_FAILURES = 6  # a page is dead after so many in a row; with the pauses below, they take 5 hours
 MAX_NOT_FOUND = 2  # 404 or 410 responses in a row; a single one may be an accident
 # The pauses after the first and the second 404 or 410 at the URL of a stored story.
@@ -19,7 +18,7 @@ MIN_DEAD_PAUSE = timedelta(minutes=30)  # before a dead page is retried because 
 AGAIN_DAYS = 7  # `crawl --again` fetches the pages that were discovered within so many days
 
 
-def after_success(record: PageRecord, now: datetime, ages_h: Sequence[float] = RECHECK_AGES_H) -> PageRecord:
+def after_success(record: PageRecord, now: datetime, ages_h: Sequence[float]) -> PageRecord:
     """Return the record of a page that was fetched at *now*. It is due at its next age, and never after the last one.
 
     The age counts from the publication, else from when a feed or sitemap listed the page, else from when it was first
