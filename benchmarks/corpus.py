@@ -26,6 +26,7 @@ START = datetime(2026, 1, 1, tzinfo=UTC)
 STORIES_PER_DAY = 1_000
 FILL_BATCH_SIZE, FILL_TIMEOUT_S = 2_000, 300
 PEOPLE, WORDS, SITES, AUTHORS = 2_000, 20_000, 100, 400
+SHIPPED_SOURCE = "people.csv:1"
 CONCURRENT_EVENTS = STORIES_PER_DAY // 4
 STORIES_PER_EVENT, DUPLICATE_SHARE = 4, 1 / 6
 THREADED_SHARE, THREAD_DAYS = 0.5, 30
@@ -63,10 +64,16 @@ class Corpus:
         self._fame = list(accumulate(1 / (10 + rank) for rank in range(PEOPLE)))
 
     def gazetteer(self) -> Gazetteer:
-        """Return all people. The most famous quarter have a nickname, and the first 200 form couples."""
-        people = [Entry.of(person_id(name), name, self._aliases(rank), fame=2) for rank, name in enumerate(self.names)]
+        """Return all people. The most famous quarter have a nickname, and the first 200 form couples.
+
+        They stand for the shipped list. Visitors would not get the nicknames and couples of an operator's own list.
+        """
+        people = [
+            Entry.of(person_id(name), name, self._aliases(rank), fame=2, source=SHIPPED_SOURCE)
+            for rank, name in enumerate(self.names)
+        ]
         couples = [
-            Couple(f"{first[:4]}{second[-4:]}".title(), (person_id(first), person_id(second)))
+            Couple(f"{first[:4]}{second[-4:]}".title(), (person_id(first), person_id(second)), SHIPPED_SOURCE)
             for first, second in self._pairs()
         ]
         return Gazetteer.of(people, couples)

@@ -8,7 +8,6 @@ the same time, so that a busy machine slows both alike. Exits with status 1 if a
 import argparse
 import os
 import random
-import re
 import sys
 import tempfile
 import time
@@ -23,6 +22,7 @@ from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.utils.urls import story_id
 from benchmarks.corpus import mark_as_threaded, tag_person
+from benchmarks.resources import read_own_peak_bytes
 from benchmarks.results import Results
 
 SIZES = (20_000, 200_000)
@@ -77,9 +77,7 @@ def run_export(arguments: list[str]) -> ExportCost:
     with suppress(SystemExit):  # `measure_size` checks what it has written
         cli.main()
     cpu_s = time.process_time() - started_s
-    # `ru_maxrss` would begin at the memory of the process that started this one.
-    (peak_kib,) = re.findall(r"VmHWM:\s*(\d+)", Path("/proc/self/status").read_text())
-    return ExportCost(cpu_s, int(peak_kib) * 1024)
+    return ExportCost(cpu_s, read_own_peak_bytes())
 
 
 def run_exports(*arguments: list[str]) -> list[ExportCost]:

@@ -10,7 +10,6 @@ import json
 import lzma
 import multiprocessing
 import random
-import re
 import string
 import time
 import zlib
@@ -27,6 +26,7 @@ from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.archive.lookup import find_pages
 from aggregator.pipeline.archive.page_removal import remove_pages
 from benchmarks import labelled
+from benchmarks.resources import read_own_peak_bytes
 from benchmarks.results import Results
 from settings import RECHECK_AGES_H
 from tests.support.archive_runs import FETCHED, write_past_run
@@ -149,11 +149,10 @@ def remove_one_page(folder: Path) -> None:
 
 
 def measure_task(task: Callable[[Path], None], folder: Path) -> tuple[float, float]:
-    """CPU seconds, and the peak MiB of this process. `ru_maxrss` would include that of its parent."""
+    """CPU seconds, and the peak MiB of this process."""
     start_s = time.process_time()
     task(folder)
-    (peak_kib,) = re.findall(r"VmHWM:\s*(\d+)", Path("/proc/self/status").read_text())
-    return time.process_time() - start_s, int(peak_kib) / 1024
+    return time.process_time() - start_s, read_own_peak_bytes() / 2**20
 
 
 def main() -> None:

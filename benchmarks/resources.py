@@ -1,6 +1,7 @@
 """Measures a command and its child processes: wall time, CPU time and peak memory."""
 
 import os
+import re
 import subprocess
 import threading
 import time
@@ -33,6 +34,12 @@ class ResourceUsage:
     @property
     def wall_s(self) -> float:
         return self.end_time - self.start_time
+
+
+def read_own_peak_bytes() -> int:
+    """Return the most memory that this process has had. `ru_maxrss` would begin at that of its parent."""
+    (peak_kib,) = re.findall(r"VmHWM:\s*(\d+)", Path("/proc/self/status").read_text())
+    return 1024 * int(peak_kib)
 
 
 def measure_command(

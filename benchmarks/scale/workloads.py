@@ -2,7 +2,6 @@
 
 import gc
 import random
-import resource
 import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -35,6 +34,7 @@ from aggregator.web.app import create_app
 from aggregator.web.context import AppContext
 from aggregator.web.server import create_server, listen
 from benchmarks.corpus import SITES, Query, make_page_record, misspell, person_id, time_of
+from benchmarks.resources import read_own_peak_bytes
 from benchmarks.scale.news import LIVE_DAYS, YearCorpus, next_number
 from benchmarks.scale.questions import Question
 
@@ -71,7 +71,7 @@ class Workload:
 
     def peak_resident_bytes(self) -> int:
         """Return the most memory that the process has ever had, including mapped files."""
-        return 1024 * resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+        return read_own_peak_bytes()
 
     def close(self) -> None:
         """Close the index."""
