@@ -45,7 +45,8 @@ try:
     main()
 finally:
     usage = resource.getrusage(resource.RUSAGE_SELF)
-    os.write(2, f"{usage.ru_utime + usage.ru_stime} {usage.ru_maxrss >> 10}".encode())
+    from benchmarks.resources import read_own_peak_bytes
+    os.write(2, f"{usage.ru_utime + usage.ru_stime} {read_own_peak_bytes() >> 20}".encode())
 """
 
 
