@@ -26,7 +26,7 @@ x-aggregator: &aggregator
 
 services:
   elasticsearch:
-    image: elasticsearch:9.5.1 # not older than the client in requirements.lock
+    image: elasticsearch:9.6.0 # not older than the client in requirements.lock
     environment:
       discovery.type: single-node
       xpack.security.enabled: "false"

@@ -96,7 +96,7 @@ class Corpus:
             if len(event.stories) == STORIES_PER_EVENT:
                 events.remove(event)
 
-    def _make_event(self, number: int, rng: random.Random) -> "_Event":
+    def _make_event(self, number: int, rng: random.Random) -> _Event:
         people = self._draw_people(rng)
         words = [*rng.choices(self.words, k=6), make_word(rng, 4), make_word(rng, 5)]
         thread = new_thread_id(str(people[0]), str(number // (THREAD_DAYS * STORIES_PER_DAY)))
@@ -105,7 +105,7 @@ class Corpus:
     def _draw_people(self, rng: random.Random) -> list[int]:
         return list(dict.fromkeys(rng.choices(range(PEOPLE), cum_weights=self._fame, k=rng.choice((2, 2, 3)))))
 
-    def _make_story(self, number: int, event: "_Event", rng: random.Random) -> Story:
+    def _make_story(self, number: int, event: _Event, rng: random.Random) -> Story:
         earlier = event.stories
         is_duplicate = bool(earlier) and rng.random() < DUPLICATE_SHARE * STORIES_PER_EVENT / (STORIES_PER_EVENT - 1)
         original = (
@@ -137,7 +137,7 @@ class Corpus:
     def _draw_words(self, rng: random.Random, count: int) -> list[str]:
         return rng.choices(self.words, cum_weights=self._weights, k=count)
 
-    def _make_body(self, event: "_Event", rng: random.Random) -> str:
+    def _make_body(self, event: _Event, rng: random.Random) -> str:
         rare = self._draw_words(rng, rng.randrange(80, 240))
         words = [word for content_word in rare for word in (content_word, rng.choice(self._function_words))]
         for text in (*event.words, event.topic, *(self.names[rank] for rank in event.people)):
@@ -146,7 +146,7 @@ class Corpus:
         lines = [" ".join(words[start : start + 60]) for start in range(0, len(words), 60)]
         return "\n\n".join(f"{line[0].upper()}{line[1:]}." for line in lines)
 
-    def _make_profile(self, event: "_Event", names: list[str], rng: random.Random) -> Profile:
+    def _make_profile(self, event: _Event, names: list[str], rng: random.Random) -> Profile:
         people = tuple(f"@{name}" for name in names)
         terms = (*people, *event.words, *self._draw_words(rng, 50))
         return Profile(dict.fromkeys(terms, 0.13), people, people, (*people[:2], *event.words))

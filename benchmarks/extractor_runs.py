@@ -99,7 +99,7 @@ class _ExtractorProcess:
             if select.select([self._process.stdout], [], [], TIMEOUT_S)[0]:
                 answer: Answer = json.loads(self._process.stdout.readline())
                 return answer
-        except (BrokenPipeError, json.JSONDecodeError):  # the process crashed
+        except BrokenPipeError, json.JSONDecodeError:  # the process crashed
             pass
         self.stop()
         self._process = self._start()
@@ -109,7 +109,7 @@ class _ExtractorProcess:
         self._process.kill()
         self._process.communicate()
 
-    def _start(self) -> "subprocess.Popen[str]":
+    def _start(self) -> subprocess.Popen[str]:
         return subprocess.Popen(
             self._command,
             cwd=ROOT,

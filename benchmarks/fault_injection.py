@@ -87,7 +87,7 @@ class FaultInjector:
 
         try:
             job(address, report)
-        except (AggregatorError, OSError):
+        except AggregatorError, OSError:
             pass  # failing is allowed, as long as acknowledged writes survive
         finally:
             os._exit(0)

@@ -81,7 +81,7 @@ class Outlet:
             while head := await reader.readuntil(b"\r\n\r\n"):
                 writer.write(self._respond(head.decode("latin-1")))
                 await writer.drain()
-        except (asyncio.IncompleteReadError, ConnectionError):
+        except asyncio.IncompleteReadError, ConnectionError:
             writer.close()
 
     def _respond(self, head: str) -> bytes:

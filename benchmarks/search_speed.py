@@ -116,7 +116,7 @@ def measure_concurrent(address: str, turn: int) -> tuple[float, list[float]]:
 
 
 def _run_client(
-    address: str, first: int, barrier: "threading.Barrier", queue: "multiprocessing.Queue[list[float]]"
+    address: str, first: int, barrier: threading.Barrier, queue: multiprocessing.Queue[list[float]]
 ) -> None:
     corpus, index = Corpus(), open_index(address)
     searcher, queries = make_searcher(index, corpus), list(corpus.queries(first + QUERIES))[first:]

@@ -1,6 +1,6 @@
 # The program in a container: docker build -f deploy/Dockerfile -t aggregator .
 # docs/containers.md explains how to run it: as an unprivileged user, on a read-only root, with a volume at /project/var.
-ARG PYTHON=3.13
+ARG PYTHON=3.15
 
 FROM python:${PYTHON}-slim AS build
 ENV PIP_DISABLE_PIP_VERSION_CHECK=1

@@ -30,7 +30,6 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("dist")
     _run("-m", "hatchling", "build", "-t", "sdist", "-d", str(folder), cwd=ROOT)
     with tarfile.open(next(folder.glob("*.tar.gz"))) as sdist:
-        sdist.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
         sdist.extractall(folder)
     source = next(path for path in folder.iterdir() if path.is_dir())
     _run("-m", "hatchling", "build", "-t", "wheel", "-d", str(folder), cwd=source)

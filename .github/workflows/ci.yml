@@ -14,6 +14,7 @@ jobs:
   unlocked: # after a commit, the part "installed" does this
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
+    container: python:3.15-slim-bookworm
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v7
@@ -28,7 +29,7 @@ jobs:
       matrix:
         part: [core, contract, servers, installed]
     container:
-      image: debian:bookworm # .ci/run installs Debian's packages, as root
+      image: python:3.15-slim-bookworm # .ci/run installs Debian's packages, as root
       # The tests need orphaned processes to be reaped, and run programs from /dev/shm. The test of a full disk
       # calls unshare and mount, which Docker allows only with the last two options.
       options: --init --tmpfs /dev/shm:rw,exec,size=4g,mode=1777 --cap-add SYS_ADMIN --security-opt apparmor=unconfined
@@ -37,16 +38,12 @@ jobs:
       - name: Install the base system
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates git make openssl procps python3 python3-venv tzdata
+          apt-get install -y -qq --no-install-recommends ca-certificates git make openssl procps tzdata
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: "21"
-      - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part == 'installed' # that part also runs `make test` on the newest Python, in Sydney's zone
-        with:
-          init-shell: none
+          java-version: "25"
       - run: .ci/run ${{ matrix.part }}

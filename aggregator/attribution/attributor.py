@@ -31,7 +31,7 @@ class Attributor:
         self.outlets = outlets
         self._finder = OutletFinder(outlets)
 
-    def __reduce__(self) -> tuple[type["Attributor"], tuple[Outlets]]:
+    def __reduce__(self) -> tuple[type[Attributor], tuple[Outlets]]:
         return Attributor, (self.outlets,)
 
     def attributions(self, title: str, body: str, url: str = "") -> tuple[Attribution, ...]:

@@ -63,7 +63,7 @@ class Outlets:
     entries: Mapping[str, Outlet] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, outlets: Iterable[Outlet]) -> "Outlets":
+    def of(cls, outlets: Iterable[Outlet]) -> Outlets:
         """A table of these outlets. Raises BadGazetteer if two have the same id, name or domain."""
         entries: dict[str, Outlet] = {}
         owners: dict[str, Outlet] = {}

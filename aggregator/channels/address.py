@@ -39,7 +39,7 @@ class Channel:
         """The display name for web pages, where a mail address needs no prefix."""
         return self.where if self.kind == "mail" else self.display_name
 
-    def is_same_mailbox(self, other: "Channel") -> bool:
+    def is_same_mailbox(self, other: Channel) -> bool:
         """Whether both are one mail address, in upper or lower case."""
         return self.kind == other.kind == "mail" and self.where.lower() == other.where.lower()
 
@@ -88,7 +88,7 @@ def _parse_mail_address(text: str) -> str:
     local_part, _, domain = text.rpartition("@")
     try:
         host = idna.encode(domain, uts46=True).decode()
-    except (idna.IDNAError, UnicodeError):
+    except idna.IDNAError, UnicodeError:
         host = ""
     if not _LOCAL_PART.fullmatch(local_part) or "." not in host or len(local_part) + len(host) >= MAX_MAIL_CHARS:
         raise BadInput(f"invalid mail address {text!r}; use for example ada@example.org")

@@ -55,7 +55,7 @@ class Sender:
         """
         try:
             self._send(message, channel, secret, now)
-        except (NotDelivered, IndexUnavailable):
+        except NotDelivered, IndexUnavailable:
             raise
         except BadSetting as error:
             raise NotDelivered(str(error)) from error

@@ -86,10 +86,10 @@ def _bisect(similarities: Matrix) -> list[bool]:
         [value - row_mean - column_mean + grand_mean for value, column_mean in zip(row, means, strict=True)]
         for row, row_mean in zip(similarities, means, strict=True)
     ]
-    component: Sequence[float] = max(centred, key=lambda row: sum(map(mul, row, row)))
+    component: Sequence[float] = max(centred, key=lambda row: sum(map(mul, row, row, strict=True)))
     for _ in range(POWER_ITERATIONS):
-        component = [sum(map(mul, row, component)) for row in centred]
-        length = math.sqrt(sum(map(mul, component, component))) or 1.0
+        component = [sum(map(mul, row, component, strict=True)) for row in centred]
+        length = math.sqrt(sum(map(mul, component, component, strict=True))) or 1.0
         component = [value / length for value in component]
     return [value > 0 for value in component]
 

@@ -37,7 +37,7 @@ def text_keys(text: str) -> tuple[int, ...]:
     return (crc32(b" ".join(words)),) if words else ()
 
 
-def duplicate_probability(first: "ShingledText", second: "ShingledText", cosine: float) -> float:
+def duplicate_probability(first: ShingledText, second: ShingledText, cosine: float) -> float:
     """The probability that one text was derived from the other. Symmetric, and high for an excerpt too.
 
     cosine: the similarity of the two stories' profiles. It is low if they share only their outlet's boilerplate.
@@ -79,7 +79,7 @@ class ShingledText:
         return cls(text)
 
     @cached_property
-    def vocabulary(self) -> "array[int]":
+    def vocabulary(self) -> array[int]:
         """The distinct lower-case words, split at whitespace."""
         return _hash_set(self.original.lower().split())
 
@@ -89,17 +89,17 @@ class ShingledText:
         return tuple(printable.split_words(self.original.lower())[:MAX_WORDS])
 
     @cached_property
-    def runs(self) -> "array[int]":
+    def runs(self) -> array[int]:
         """The short shingles."""
         return _shingles(self.words, SHORT_SHINGLE_WORDS)
 
     @cached_property
-    def grams(self) -> "array[int]":
+    def grams(self) -> array[int]:
         """The long shingles."""
         return _shingles(self.words, LONG_SHINGLE_WORDS)
 
     @cached_property
-    def names(self) -> "array[int]":
+    def names(self) -> array[int]:
         """The words that are capitalised in the middle of a sentence."""
         return _hash_set(_NAME.findall(self.original))
 
@@ -109,17 +109,17 @@ class ShingledText:
         return _containment(opening, self.runs) >= MIN_SHARED_OPENING
 
 
-def _shingles(words: tuple[bytes, ...], size: int) -> "array[int]":
+def _shingles(words: tuple[bytes, ...], size: int) -> array[int]:
     """Every run of *size* words. A shorter text is a single shingle."""
     size = min(size, len(words)) or 1
     return _hash_set(zip(*(words[offset:] for offset in range(size)), strict=False))
 
 
-def _hash_set(items: Iterable[object]) -> "array[int]":
+def _hash_set(items: Iterable[object]) -> array[int]:
     """The distinct hashes. They are fast, but valid only within this process."""
     return array("q", set(map(hash, items)))
 
 
-def _containment(first: "array[int]", second: "array[int]") -> float:
+def _containment(first: array[int], second: array[int]) -> float:
     """The share of the smaller set that is also in the other."""
     return len(set(first).intersection(second)) / (min(len(first), len(second)) or 1)

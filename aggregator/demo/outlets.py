@@ -208,5 +208,5 @@ class _Handler(BaseHTTPRequestHandler):
 def _is_unmodified_since(header: str, modified: datetime) -> bool:
     try:
         return parsedate_to_datetime(header) >= modified
-    except (ValueError, TypeError):  # ignore a date that is malformed or has no time zone
+    except ValueError, TypeError:  # ignore a date that is malformed or has no time zone
         return False

@@ -34,7 +34,7 @@ class ChosenPerson:
     is_about_only: bool = False
     own_band: str = ""
 
-    def overlaps(self, other: "ChosenPerson") -> bool:
+    def overlaps(self, other: ChosenPerson) -> bool:
         """Return whether both are the same person, or one is a group that has the other."""
         if self.ids and other.ids:
             return not set(self.ids).isdisjoint(other.ids)

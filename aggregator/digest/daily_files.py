@@ -143,7 +143,7 @@ def _load_states(path: Path) -> dict[str, DailyFileState]:
     """Return the saved states. Without them, only files that don't exist are written, so damage does no harm."""
     try:
         stored_states = dict(json.loads(path.read_bytes()))
-    except (OSError, TypeError, ValueError):
+    except OSError, TypeError, ValueError:
         return {}
     return {name: DailyFileState.from_stored(text) for name, text in stored_states.items()}
 

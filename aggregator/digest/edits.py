@@ -42,7 +42,7 @@ class DigestEdits:
         events = dict.fromkeys((*self.pinned, *self.added, *self.headlines, *self.notes))
         return tuple(event for event in events if event not in self.dropped)
 
-    def followed_by(self, later: "DigestEdits") -> "DigestEdits":
+    def followed_by(self, later: DigestEdits) -> DigestEdits:
         """Combine the edits of two days, for a digest that covers both. Where they disagree, the later day wins."""
         still_dropped = tuple(event for event in self.dropped if event not in later.edited_events)
         dropped = (*still_dropped, *later.dropped)
@@ -57,27 +57,27 @@ class DigestEdits:
             intro=later.intro or self.intro,
         )
 
-    def pin(self, event: str) -> "DigestEdits":
+    def pin(self, event: str) -> DigestEdits:
         """Pin an event below those that are already pinned. A dropped event comes back."""
         return replace(self, pinned=_with_last(self.pinned, event), dropped=_without(self.dropped, event))
 
-    def unpin(self, event: str) -> "DigestEdits":
+    def unpin(self, event: str) -> DigestEdits:
         """Undo `pin`."""
         return replace(self, pinned=_without(self.pinned, event))
 
-    def add(self, event: str) -> "DigestEdits":
+    def add(self, event: str) -> DigestEdits:
         """Put an event into the digest whatever its rank. A dropped event comes back."""
         return replace(self, added=_with_last(self.added, event), dropped=_without(self.dropped, event))
 
-    def unclip(self, event: str) -> "DigestEdits":
+    def unclip(self, event: str) -> DigestEdits:
         """Undo `add`. The event stays if its rank is high enough."""
         return replace(self, added=_without(self.added, event))
 
-    def drop(self, event: str) -> "DigestEdits":
+    def drop(self, event: str) -> DigestEdits:
         """Leave an event out of the digest, even if it was pinned."""
         return replace(self.unpin(event), dropped=_with_last(self.dropped, event))
 
-    def move(self, event: str, step: int, shown: Iterable[str]) -> "DigestEdits":
+    def move(self, event: str, step: int, shown: Iterable[str]) -> DigestEdits:
         """Swap an event with its neighbour among the pinned or among the unpinned events, if it has one.
 
         step: -1 moves it up, and 1 down. shown: all events of the digest, in their order.
@@ -95,16 +95,16 @@ class DigestEdits:
             return replace(self, pinned=tuple(group))
         return replace(self, order=tuple(group))
 
-    def with_headline(self, event: str, story: str) -> "DigestEdits":
+    def with_headline(self, event: str, story: str) -> DigestEdits:
         """Choose the story whose headline stands for an event."""
         return replace(self, headlines={**self.headlines, event: story})
 
-    def with_note(self, event: str, text: str) -> "DigestEdits":
+    def with_note(self, event: str, text: str) -> DigestEdits:
         """Set the note below an event. An empty text removes it. Raises BadInput if the text is too long."""
         notes = {**self.notes, event: _clean_note(text)}
         return replace(self, notes={key: note for key, note in notes.items() if note})
 
-    def with_intro(self, text: str) -> "DigestEdits":
+    def with_intro(self, text: str) -> DigestEdits:
         """Set the note at the top of the digest. Raises BadInput if the text is too long."""
         return replace(self, intro=_clean_note(text))
 

@@ -83,7 +83,7 @@ class _PlaceFinder:
     @classmethod
     def build(
         cls, day: DayStories, selection: EventSelection, appearances: DayAppearances, reader: ReaderProfile
-    ) -> "_PlaceFinder":
+    ) -> _PlaceFinder:
         events = {event.id: event for event in selection.ranked}
         positions = {id: position for position, id in enumerate(events)}
         new_ids = frozenset(story.id for event in selection.news for story in event.stories)

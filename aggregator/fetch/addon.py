@@ -105,7 +105,7 @@ class Fetch:
         self.has_retries = True
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Fetch":
+    def from_crawler(cls, crawler: Crawler) -> Fetch:
         """Called by Scrapy, once for each crawler."""
         return cls(crawler)
 

@@ -98,7 +98,7 @@ def file_reserves_mining(body: bytes) -> bool:
     """Whether a host's tdmrep.json reserves text and data mining for any of its pages."""
     try:
         rules = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
     if not isinstance(rules, list):
         return False

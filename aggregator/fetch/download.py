@@ -5,7 +5,7 @@ import logging
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from io import RawIOBase
-from typing import Any, TypeVar
+from typing import Any
 
 import aiohttp
 from yarl import URL
@@ -18,7 +18,6 @@ from aggregator.fetch.retry import BACKOFF_MAX_S
 from aggregator.fetch.transfer.connection import ANNOUNCED_LENGTH
 from aggregator.fetch.transfer.sessions import choose_connection, create_crawl_session, parse_proxy
 
-T = TypeVar("T")
 log = logging.getLogger(__name__)
 MAX_ATTEMPTS = 8  # in a row without a byte; with the default DOWNLOAD_DELAY, their pauses add up to 3 minutes
 TEMPORARY_STATUSES = (408, 429, 500, 502, 503, 504)
@@ -83,7 +82,7 @@ class FileDownload(RawIOBase):
             self._runner.close()
         super().close()
 
-    async def _retry(self, action: Callable[[], Awaitable[T]]) -> T:
+    async def _retry[T](self, action: Callable[[], Awaitable[T]]) -> T:
         attempt = 0
         while True:
             try:

@@ -51,7 +51,7 @@ class Retry:
         crawler.signals.connect(self.response_downloaded, signal=signals.response_downloaded)
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Retry":
+    def from_crawler(cls, crawler: Crawler) -> Retry:
         """Raises NotConfigured if RETRY_ENABLED is off."""
         return cls(crawler)
 

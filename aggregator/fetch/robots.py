@@ -115,7 +115,7 @@ class Robots:
         self._rules: dict[str, asyncio.Task[RobotsRules | str]] = {}
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Robots":
+    def from_crawler(cls, crawler: Crawler) -> Robots:
         """Raises NotConfigured if ROBOTSTXT_OBEY is off."""
         return cls(crawler)
 
@@ -155,7 +155,7 @@ class Robots:
         )
         try:
             response = await self._crawler.engine.download_async(request)
-        except (HostSkipped, Offline, Stopped, TlsFailed):  # the page would fail in the same way
+        except HostSkipped, Offline, Stopped, TlsFailed:  # the page would fail in the same way
             raise
         except IgnoreRequest as error:  # a forbidden address, a redirect loop, a broken encoding
             log.info("robots.txt cannot be read, so everything is allowed: %s", error)

@@ -67,7 +67,7 @@ class HostThrottle:
             await self._wait()
             try:
                 yield
-            except (FetchError, StopDownload):  # the host works, but we rejected its response
+            except FetchError, StopDownload:  # the host works, but we rejected its response
                 self._failures_in_a_row = 0
                 raise
             except Exception:

@@ -6,7 +6,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from aggregator.clusters.dedupe.clusterer import CACHE_MARKER
 from aggregator.errors import BadInput, IndexUnavailable
@@ -28,8 +28,6 @@ WRITER_THREADS = 2  # one prepares a batch while the server processes the other'
 UNFINISHED_COPY = "copy"  # kind of the entry that names the source while the target is being filled
 # These entries only make sense in their own index.
 INTERNAL_KINDS = (UNFINISHED_COPY, LEASE_KIND, SCHEDULER_KIND, CACHE_MARKER)
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +106,7 @@ class CopySteps:
                 count += 1
         return count
 
-    def write_batches(self, items: Iterable[T], write: Callable[[Sequence[T]], object], unit: str) -> int:
+    def write_batches[T](self, items: Iterable[T], write: Callable[[Sequence[T]], object], unit: str) -> int:
         """Write with a bounded number of batches in flight. Returns the number of items."""
         count = 0
         in_flight: deque[tuple[int, Future[object]]] = deque()
@@ -228,7 +226,7 @@ class IndexCopier:
             )
 
 
-def batches(items: Iterable[T]) -> Iterator[list[T]]:
+def batches[T](items: Iterable[T]) -> Iterator[list[T]]:
     iterator = iter(items)
     while batch := list(islice(iterator, BATCH_SIZE)):
         yield batch

@@ -27,7 +27,7 @@ def decode_cursor(search: Search) -> SortKey | None:
         return None
     try:
         search_hash, *sort_key = json.loads(base64.b64decode(search.after.encode("ascii"), b"-_", validate=True))
-    except (ValueError, TypeError, RecursionError, binascii.Error):
+    except ValueError, TypeError, RecursionError, binascii.Error:
         raise BadInput(f"{search.after[:80]!r} is not a valid cursor; use `next` from the previous page") from None
     if search_hash != _hash_search(search):
         raise ForeignCursor("the cursor belongs to another search; start again at the first page")

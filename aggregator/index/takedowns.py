@@ -41,7 +41,7 @@ class SharedUrls:
         is_blocked = any(self.urls[spelling] for spelling in spellings)
         return fetched in self.fetches or (is_blocked and fetched > self.fetches[-1])
 
-    def shortened(self) -> "SharedUrls":
+    def shortened(self) -> SharedUrls:
         """Return as much as fits into an entry."""
         blocked_first = sorted(self.urls.items(), key=lambda item: (not item[1], item[0]))
         fetches = (*self.fetches[:-1][:MAX_FETCHES], *self.fetches[-1:])

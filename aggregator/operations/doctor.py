@@ -1,6 +1,6 @@
 """The checks of `aggregator doctor`: whether everything is ready for a crawl, and what to do if not."""
 
-import sys
+import platform
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from dataclasses import dataclass
@@ -43,7 +43,6 @@ from aggregator.watch import list_watches
 from aggregator.watch.state import suspended_channels
 
 Status = Literal["ok", "warn", "bad"]
-OLDEST_PYTHON = (3, 11)
 BAD_FREE_BYTES = MIN_FREE_BYTES
 WARN_FREE_BYTES = 2 * 1024 * 1024 * 1024
 
@@ -64,7 +63,7 @@ class CheckResult:
 
 def run_checks() -> Iterator[CheckResult]:
     """Yield each result as soon as it is known. If the settings cannot be loaded, the other checks are left out."""
-    yield _check_python()
+    yield CheckResult("python", "ok", platform.python_version())
     try:
         config = Config.load()
     except AggregatorError as error:
@@ -88,14 +87,6 @@ def run_checks() -> Iterator[CheckResult]:
         except (AggregatorError, OSError) as error:
             yield CheckResult(name, "bad", str(error), "fix this first")
     yield from _check_takedowns(config)
-
-
-def _check_python() -> CheckResult:
-    version = ".".join(map(str, sys.version_info[:3]))
-    if sys.version_info >= OLDEST_PYTHON:
-        return CheckResult("python", "ok", version)
-    oldest = ".".join(map(str, OLDEST_PYTHON))
-    return CheckResult("python", "bad", version, f"install Python {oldest} or newer")
 
 
 def _check_contact(config: Config) -> CheckResult:
@@ -161,7 +152,7 @@ def _check_takedowns(config: Config) -> Iterator[CheckResult]:
     try:
         with closing(open_configured_index(config)) as index:
             abandoned = list_abandoned(index, datetime.now(UTC))
-    except (AggregatorError, OSError):  # the check of the index reports it
+    except AggregatorError, OSError:  # the check of the index reports it
         return
     for takedown in abandoned:
         message = "a takedown is unfinished, so what it was to delete may still be stored"

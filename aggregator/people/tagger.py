@@ -47,7 +47,7 @@ class Tagger:
         self.gazetteer = gazetteer
         self._resolver = NameResolver(gazetteer)
 
-    def __reduce__(self) -> tuple[type["Tagger"], tuple[Gazetteer]]:
+    def __reduce__(self) -> tuple[type[Tagger], tuple[Gazetteer]]:
         return Tagger, (self.gazetteer,)
 
     def tag(self, title: str, body: str, language: str | None = None, authors: Collection[str] = ()) -> Tagging:

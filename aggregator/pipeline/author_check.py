@@ -49,5 +49,5 @@ async def _had_authors_earlier(stored: Story, page: Page, pool: ReaderPool, arch
 async def _read_authors(page: Page, pool: ReaderPool) -> tuple[str, ...]:
     try:
         return (await pool.read(page)).authors
-    except (Drop, UnreadablePage):
+    except Drop, UnreadablePage:
         return ()

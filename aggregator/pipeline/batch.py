@@ -4,15 +4,12 @@ import asyncio
 import time
 from collections.abc import Callable, Sequence
 from math import inf
-from typing import Generic, TypeVar
 
-T = TypeVar("T")
-R = TypeVar("R")
 PAUSE_FACTOR = 2.0  # a pause is so many times as long as the last call, so that a slow index gets few, large calls
 MAX_PAUSE_S = 2.0
 
 
-class Batch(Generic[T, R]):
+class Batch[T, R]:
     """Await it with one item to get that item's result. Items that arrive together share one call, in a thread.
 
     Only one call runs at a time, and items keep their order. If a call raises, all its items get the error.
@@ -87,7 +84,7 @@ class Batch(Generic[T, R]):
         self._pause = None
 
 
-def _resolve(future: asyncio.Future[R], result: R | Exception) -> None:
+def _resolve[R](future: asyncio.Future[R], result: R | Exception) -> None:
     if future.done():  # the caller was cancelled
         return
     if isinstance(result, Exception):

@@ -20,7 +20,7 @@ async def keep_stored_date(stored: Story, new: Story, page: Page, pool: ReaderPo
     feed_time = stored.published if stored.published_source == "feed" else None
     try:
         at_first_fetch = await pool.read(replace(page, fetched=first_fetch, listed=page.listed or feed_time))
-    except (Drop, UnreadablePage):
+    except Drop, UnreadablePage:
         return new
     if at_first_fetch.published == new.published:  # the outlet has corrected the date, or we read it better
         return new

@@ -34,7 +34,7 @@ async def recover_story(pool: ReaderPool, page: Page) -> Story | None:
         return None
     try:
         story = await pool.read(replace(page, status=200, headline=None))
-    except (Drop, UnreadablePage):
+    except Drop, UnreadablePage:
         return None
     urls = {canonical(url) for url in (page.url, page.requested) if url}
     if story.canonical_url not in urls:

@@ -12,7 +12,7 @@ def needs_javascript(body: bytes) -> bool:
         return False
     try:
         tree = html.document_fromstring(body)
-    except (etree.ParserError, ValueError):
+    except etree.ParserError, ValueError:
         return False
     has_script = tree.xpath("boolean(//script[not(contains(@type, 'json'))])")
     if not has_script:

@@ -81,5 +81,5 @@ async def _compare_pages(first: Page | None, second: Page | None, pool: ReaderPo
 async def _read_without_values(page: Page, pool: ReaderPool) -> Story | None:
     try:
         return await pool.read(replace(page, spider_values={}, headline=None))
-    except (Drop, UnreadablePage):
+    except Drop, UnreadablePage:
         return None

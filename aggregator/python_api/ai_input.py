@@ -1,7 +1,7 @@
 """Withholds the text of publishers with `Content-Signal: ai-input=no` from assistants. Headlines and links remain."""
 
 from dataclasses import fields, is_dataclass, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from aggregator.digest.changes import StoryChange
 from aggregator.digest.items import DigestEntry, ItemUpdate
@@ -9,11 +9,10 @@ from aggregator.digest.quotes import CreditedQuote, CreditedSummary
 from aggregator.fetch.content_signals import AI_INPUT
 from aggregator.pipeline.publisher_signals import PublisherSignals
 
-T = TypeVar("T")
 WITHHELD_NOTE = "the publisher does not allow its text as input for AI; only the headline and the link are given"
 
 
-def withhold_from_digest(part: T, signals: PublisherSignals) -> T:
+def withhold_from_digest[T](part: T, signals: PublisherSignals) -> T:
     """A digest, or any part of one, without the excerpts, quotations and notices of those publishers."""
     withheld: T = _withhold(part, signals)
     return withheld

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Final, ParamSpec
+from typing import TYPE_CHECKING, Any, Final
 
 from aggregator.digest.excerpt import excerpt
 from aggregator.errors import AggregatorError, BadInput
@@ -25,7 +25,6 @@ from aggregator.version import __version__
 if TYPE_CHECKING:
     from mcp.server import MCPServer
 
-P = ParamSpec("P")
 MAX_STORIES: Final = 50  # per response
 MAX_THREADS: Final = 10
 QUOTED: Final = (
@@ -168,7 +167,7 @@ def create_mcp_server(index: NewsIndex) -> "MCPServer[Any]":
     return mcp
 
 
-def _with_tool_errors(tool: Callable[P, dict[str, Any]]) -> Callable[P, dict[str, Any]]:
+def _with_tool_errors[**P](tool: Callable[P, dict[str, Any]]) -> Callable[P, dict[str, Any]]:
     """Wrap a tool so that the assistant sees the messages of our errors."""
     from mcp.server.mcpserver.exceptions import ToolError
 

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import wraps
 from itertools import islice
-from typing import Any, TypeVar
+from typing import Any
 
 from lxml import etree, html
 from lxml.etree import ParserError
@@ -19,8 +19,6 @@ from aggregator.reading.markup.characters import repair_characters
 from aggregator.reading.markup.paragraphs import text_to_html
 from aggregator.reading.structured import json_ld_blocks, read_structured_data
 from aggregator.utils.urls import BadUrl, canonical, is_story_like, site_of, story_id
-
-T = TypeVar("T")
 
 MAX_CHARS = 3_000_000  # without scripts; 10 MB of HTML took trafilatura 3.6 s
 MAX_CHARS_WITH_SCRIPTS = 600_000  # the scripts of a longer page are not searched
@@ -140,7 +138,7 @@ class Reading:
         )
 
     @classmethod
-    def open(cls, page: Page) -> "Reading":
+    def open(cls, page: Page) -> Reading:
         """Decode and parse a page.
 
         Raises NotHtml for another format, whatever the headers say, and EmptyPage if the page has no text.
@@ -163,7 +161,7 @@ class Reading:
         return reading
 
 
-def cached_per_page(function: Callable[[Reading], T]) -> Callable[[Reading], T]:
+def cached_per_page[T](function: Callable[[Reading], T]) -> Callable[[Reading], T]:
     """Decorator that stores a function's result on the `Reading`, so that it is freed with the page."""
 
     @wraps(function)

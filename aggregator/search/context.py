@@ -46,7 +46,7 @@ class SearchContext:
         return self.given_gazetteer
 
     @cached_property
-    def searcher(self) -> "search.Searcher":
+    def searcher(self) -> search.Searcher:
         """Runs the queries that people type. Its code is imported on first use."""
         return search.Searcher(self.index, lambda: self.gazetteer, self.query_lookup, guesses_words=self.guesses_words)
 

@@ -1,7 +1,7 @@
 """Chooses and orders the events of a list, alike for the command, the API and Python."""
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import Literal, TypeVar
+from typing import Literal
 
 from aggregator.index.query.nodes import Node, all_of
 from aggregator.index.query.periods import find_period, is_long
@@ -13,16 +13,15 @@ from aggregator.search.ranking.past.order import find_top_headlines
 
 EventOrder = Literal["heat", "weight", "top"]
 ChosenEvents = Mapping[str, Story | None]  # by an event's id, the story whose headline replaces its own, if any
-_Event = TypeVar("_Event", bound=Cluster)
 
 
-def list_events(
+def list_events[T: Cluster](
     context: SearchContext,
     query: Node,
     order: EventOrder,
     limit: int,
-    load: Callable[[ChosenEvents], Iterable[_Event | None]],
-) -> tuple[_Event, ...]:
+    load: Callable[[ChosenEvents], Iterable[T | None]],
+) -> tuple[T, ...]:
     """Return the first events that have a matching story which is not withdrawn.
 
     order: "heat" is by recent outlets, and "weight" by importance, as on the front page. "top" is like "weight", but in

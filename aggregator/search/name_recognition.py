@@ -57,7 +57,7 @@ class NameMatch:
     is_sure: bool = True
     titles: tuple[str, ...] = ()
 
-    def overlaps(self, other: "NameMatch") -> bool:
+    def overlaps(self, other: NameMatch) -> bool:
         """Whether the two have a word in common."""
         return self.start < other.end and other.start < self.end
 

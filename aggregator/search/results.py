@@ -72,12 +72,12 @@ class SearchResult:
     is_partial: bool = False
     near: NearMatches | None = None
     partial_ids: frozenset[str] = frozenset()
-    complete: "SearchResult | None" = None
+    complete: SearchResult | None = None
     untagged: tuple[UntaggedHeadlines, ...] = ()
     guesses: Mapping[str, str] = field(default_factory=dict)
 
     @property
-    def counted(self) -> "SearchResult":
+    def counted(self) -> SearchResult:
         """The result whose total, facets and query cover only complete matches."""
         return self.complete or self
 

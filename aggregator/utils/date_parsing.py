@@ -86,7 +86,7 @@ def parse_date(
     text = gregorian(text)
     try:
         return _parse_machine_format(text) or _parse_natural(text, now, languages, prefer, is_day_first)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -104,7 +104,7 @@ class Clock:
         local_now = self.now.astimezone(zone).replace(tzinfo=None)
         try:
             period = parse_period(" ".join(text.lower().split()), local_now)
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             raise BadInput(f"{text!r} is not a valid date; write for example 2026-11-05") from None
         if period is None:
             return None

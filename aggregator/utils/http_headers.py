@@ -20,7 +20,7 @@ def retry_after_s(value: bytes | str | None, now_s: float) -> float | None:
         if date.tzinfo is None:  # the asctime format has no zone
             date = date.replace(tzinfo=UTC)
         return max(0.0, date.timestamp() - now_s)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -49,7 +49,7 @@ def read_items(file: TextIO, text: str, max_item_chars: int, *, ends_file: bool 
             return
         try:
             item, end = decoder.raw_decode(text, position)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             end = None
         if end is not None and _ITEM_END.match(text, end):  # otherwise a number may go on in the next chunk
             yield item

@@ -18,7 +18,7 @@ def describe_zone_mismatch(project_zone: str) -> str:
         return ""
     try:
         name = get_localzone_name()
-    except (LookupError, ValueError, OSError):  # the machine's files contradict each other
+    except LookupError, ValueError, OSError:  # the machine's files contradict each other
         name = ""
     if not name or not is_machine_zone(ZoneInfo(name)):  # TZ may be a rule, such as "JST-9"
         name = "Region/City"

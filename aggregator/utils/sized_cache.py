@@ -7,15 +7,13 @@ from math import inf
 from operator import itemgetter
 from threading import Lock
 from types import FunctionType, MethodType, ModuleType
-from typing import Generic, TypeVar
 
 from cachetools import LRUCache
 
-V = TypeVar("V")
 _CODE = (type, ModuleType, FunctionType, MethodType)  # these lead to everything else in the process
 
 
-class SizedCache(Generic[V]):
+class SizedCache[V]:
     """Keeps values up to a total size, and evicts the least recently used first. Thread-safe."""
 
     def __init__(self, max_bytes: int, max_entries: float = inf) -> None:

@@ -71,7 +71,7 @@ def canonical(url: str, declared: str | None = None) -> str:
         return fetched
     try:
         declared = _normalize(_resolve(url, declared))
-    except (BadUrl, ValueError):  # urljoin raises ValueError for a broken IPv6 literal
+    except BadUrl, ValueError:  # urljoin raises ValueError for a broken IPv6 literal
         return fetched
     return declared if _is_plausible_canonical(declared, fetched) else fetched
 
@@ -234,7 +234,7 @@ def _unwrap_amp_cache(parts: SplitResult) -> SplitResult:
         inner = f"{scheme}://{unquote(match['page'].partition('/')[0])}/{match['page'].partition('/')[2]}"
         try:
             parts = _split(urlunsplit(urlsplit(inner)._replace(query=parts.query)))
-        except (BadUrl, ValueError):
+        except BadUrl, ValueError:
             return parts
     return parts
 

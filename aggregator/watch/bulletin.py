@@ -166,16 +166,16 @@ class OutgoingBulletin:
     deliveries: tuple[Delivery, ...]
 
     @classmethod
-    def from_stored(cls, fields: Mapping[str, Any]) -> "OutgoingBulletin":
+    def from_stored(cls, fields: Mapping[str, Any]) -> OutgoingBulletin:
         """An alert without the field `quote` was stored with verdicts and an unproven "first", which are dropped."""
         outgoing = from_dict(cls, fields)
         pairs = zip(outgoing.bulletin.alerts, fields["bulletin"]["alerts"], strict=True)
         return outgoing.with_alerts([alert if "quote" in stored else _drop_verdicts(alert) for alert, stored in pairs])
 
-    def with_alerts(self, alerts: Sequence[Alert]) -> "OutgoingBulletin":
+    def with_alerts(self, alerts: Sequence[Alert]) -> OutgoingBulletin:
         return replace(self, bulletin=replace(self.bulletin, alerts=tuple(alerts)))
 
-    def with_delivery(self, changed: Delivery) -> "OutgoingBulletin":
+    def with_delivery(self, changed: Delivery) -> OutgoingBulletin:
         deliveries = (changed if delivery.channel == changed.channel else delivery for delivery in self.deliveries)
         return replace(self, deliveries=tuple(deliveries))
 

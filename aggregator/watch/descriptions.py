@@ -14,6 +14,6 @@ def describe_query(index: Index, parser: WatchQueryParser, query: str, clock: Cl
         parsed = parser.parse(query)
         describer = build_describer(clock, lambda id: parser.gazetteer().person(id).name, index)
         sentence = describer.sentence(parsed.parsed, parsed.chips)
-    except (BadInput, UnknownPerson):
+    except BadInput, UnknownPerson:
         return sanitize(query)
     return sanitize(sentence[0].lower() + sentence[1:].removesuffix("."))

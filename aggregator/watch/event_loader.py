@@ -58,7 +58,7 @@ class AnalysedEvent:
     new_words: tuple[Fact, ...] = ()
 
     @classmethod
-    def from_stories(cls, cluster: str, stories: Sequence[Story], outlets: Outlets, zone: tzinfo) -> "AnalysedEvent":
+    def from_stories(cls, cluster: str, stories: Sequence[Story], outlets: Outlets, zone: tzinfo) -> AnalysedEvent:
         """stories: at least one. zone: for the times in sentences."""
         by_id = {story.id: story for story in stories}
         coverage = analyse_coverage(cluster, stories, outlets, zone)

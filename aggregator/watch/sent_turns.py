@@ -36,7 +36,7 @@ class AlertedStories:
     urgent_denials: frozenset[str] = frozenset()
 
     @classmethod
-    def from_alerts(cls, alerts: Iterable[Alert], stored: Mapping[str, Story]) -> "AlertedStories":
+    def from_alerts(cls, alerts: Iterable[Alert], stored: Mapping[str, Story]) -> AlertedStories:
         """Return the stories of these alerts, the urgent ones first. stored: the stories by their short ids."""
         shown, urgent, denials = [], [], []
         covered: dict[str, Story] = {}

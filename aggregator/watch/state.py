@@ -62,12 +62,12 @@ class WatchState:
     def failure_of(self, channel: str) -> ChannelFailure | None:
         return next((failure for failure in self.health if failure.channel == channel), None)
 
-    def with_failure(self, channel: str, failure: ChannelFailure | None) -> "WatchState":
+    def with_failure(self, channel: str, failure: ChannelFailure | None) -> WatchState:
         """Return the state with the channel's latest failure. None marks the channel as working."""
         others = tuple(other for other in self.health if other.channel != channel)
         return replace(self, health=(*others, failure) if failure else others)
 
-    def with_fingerprints(self, fingerprints: Mapping[str, str]) -> "WatchState":
+    def with_fingerprints(self, fingerprints: Mapping[str, str]) -> WatchState:
         """Keeps the MAX_FINGERPRINTS most recently checked clusters."""
         older = [(cluster, value) for cluster, value in self.states.items() if cluster not in fingerprints]
         return replace(self, states=dict([*older, *fingerprints.items()][-MAX_FINGERPRINTS:]))

@@ -12,12 +12,11 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from math import inf
-from typing import NamedTuple, TypeVar, cast
+from typing import NamedTuple, cast
 from weakref import WeakValueDictionary
 
 from aggregator.utils.sized_cache import SizedCache, measure_bytes
 
-T = TypeVar("T")
 MAX_ENTRIES = 512  # the least recently used entry is evicted first
 MAX_BYTES = 12_000_000
 MAX_WAIT_S = 10.0  # for another thread's result; after that, a thread computes the value itself
@@ -40,7 +39,7 @@ class CacheUse:
     own_values: what such a request has already got. It may use these again without a check.
     """
 
-    cache: "ResultCache"
+    cache: ResultCache
     version: int
     expires_s: float = inf
     check: Callable[[bool], None] | None = None
@@ -105,7 +104,7 @@ class ResultCache:
         """Return whether none of the values that a request has used has expired since."""
         return use.cache is self and use.version == self._version and self._clock() < use.expires_s
 
-    def get_or_set(self, key: Hashable, ttl_s: float, compute: Callable[[], T], *, allow_stale: bool = False) -> T:
+    def get_or_set[T](self, key: Hashable, ttl_s: float, compute: Callable[[], T], *, allow_stale: bool = False) -> T:
         """The cached value, or a newly computed one. allow_stale: keep it for `ttl_s` even if the index changes."""
         use = self.current_use()
         if key in use.own_values:

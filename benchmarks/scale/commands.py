@@ -51,7 +51,7 @@ class FurtherSite:
         self._environment |= ALLOCATOR_VARIABLES
         self._environment["PYTHONDONTWRITEBYTECODE"] = ""  # otherwise each command may compile all modules again
 
-    def time_crawls(self, count: int) -> Generator[float, None, None]:
+    def time_crawls(self, count: int) -> Generator[float]:
         """Yield the seconds of each crawl of one new story, in a process that the scheduler's fork server starts."""
         self._project.add_site(self.name, feeds=(self._site.url("/feed"),))
         command = self._python_command("aggregator.crawl.schedule.fork_server", time_of(self._first_number + count))

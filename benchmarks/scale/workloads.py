@@ -13,7 +13,6 @@ from multiprocessing import get_context
 from multiprocessing.managers import BaseManager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TypeVar
 from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
 
@@ -46,7 +45,6 @@ BATCH_SIZE, TIMED_BATCHES = 10, 100
 WATCHES, STORIES_PER_CHECK = 20, 20
 
 Request = Query | str  # a search, or the path of a page
-W = TypeVar("W", bound="Workload")
 
 
 @dataclass(frozen=True, slots=True)
@@ -259,7 +257,7 @@ for _workload in (ReadingWorkload, WatchingWorkload, WritingWorkload, BackupWork
 
 
 @contextmanager
-def in_own_process(kind: type[W], address: str) -> Iterator[W]:
+def in_own_process[W: Workload](kind: type[W], address: str) -> Iterator[W]:
     """Yield a proxy for a workload in a new process."""
     with _Processes(ctx=get_context("spawn")) as process:
         workload: W = getattr(process, kind.__name__)(address)

@@ -6,7 +6,7 @@ import zlib
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, ValidationError
 
@@ -43,10 +43,7 @@ class StoryRow(ScorerRow):
         }
 
 
-RowT = TypeVar("RowT", bound=ScorerRow)
-
-
-def read_rows(path: Path, row_type: type[RowT]) -> list[RowT]:
+def read_rows[RowT: ScorerRow](path: Path, row_type: type[RowT]) -> list[RowT]:
     """Return the rows of a file in which all lines have the same format."""
     return [parse_row(fields, row_type, place) for place, fields in read_objects(path).items()]
 
@@ -70,7 +67,7 @@ def read_objects(path: Path) -> dict[str, Mapping[str, Any]]:
     return objects
 
 
-def parse_row(fields: Mapping[str, Any], row_type: type[RowT], place: str) -> RowT:
+def parse_row[RowT: ScorerRow](fields: Mapping[str, Any], row_type: type[RowT], place: str) -> RowT:
     """Check an object against its format. place: where it is, for the error message."""
     try:
         return row_type.model_validate(fields)

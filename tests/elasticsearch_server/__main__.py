@@ -54,7 +54,7 @@ def _read_state(distribution: Distribution) -> Node | None:
     try:
         state = json.loads(_state_file(distribution).read_text())
         return Node(str(state["url"]), int(state["pid"]), Path(state["folder"]))
-    except (OSError, ValueError, KeyError):
+    except OSError, ValueError, KeyError:
         return None
 
 

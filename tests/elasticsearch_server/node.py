@@ -190,7 +190,7 @@ def is_healthy(url: str, security: SecuritySettings | None = None) -> bool:
     except HTTPError as error:
         error.close()
         return False
-    except (OSError, ValueError, KeyError):
+    except OSError, ValueError, KeyError:
         return False
 
 

@@ -25,7 +25,7 @@ def site() -> Iterator[MockSite]:
 
 class FeedsOnlyParser(RobotParser):
     @classmethod
-    def from_crawler(cls, crawler: Crawler, robotstxt_body: bytes) -> "FeedsOnlyParser":
+    def from_crawler(cls, crawler: Crawler, robotstxt_body: bytes) -> FeedsOnlyParser:
         return cls()
 
     def allowed(self, url: str | bytes, user_agent: str | bytes) -> bool:
@@ -41,7 +41,7 @@ class SignalListener:
         crawler.signals.connect(self.on_bytes, signals.bytes_received)
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "SignalListener":
+    def from_crawler(cls, crawler: Crawler) -> SignalListener:
         return cls(crawler)
 
     def on_headers(self, headers: Any, body_length: int, request: Any, spider: Any) -> None:

@@ -35,7 +35,7 @@ class Post:
     urls: list[str] = field(default_factory=list)
     is_deleted: bool = False
     is_in_feed: bool = True
-    target: "Post | None" = None
+    target: Post | None = None
     changes: set[str] = field(default_factory=set)
     updated: datetime | None = None
     has_time: bool = True

@@ -58,7 +58,7 @@ class CliRunner:
         return CliResult(returncode, stdout.getvalue().decode(), stderr.getvalue().decode())
 
 
-def run_in_subprocess(folder: Path, *arguments: str, **settings: str) -> "subprocess.CompletedProcess[str]":
+def run_in_subprocess(folder: Path, *arguments: str, **settings: str) -> subprocess.CompletedProcess[str]:
     """Run a command in a separate process, in *folder*. It inherits no settings from the environment."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))}
     environment["PYTHONPATH"] = forked.make_python_path()

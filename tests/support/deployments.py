@@ -12,7 +12,6 @@ import shutil
 import stat
 import subprocess
 import sys
-import sysconfig
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
@@ -110,11 +109,11 @@ def install_wheel(folder: Path, gazetteer_dir: Path) -> Path:
 
 
 def _find_public_python() -> Path:
-    """This version of Python, outside root's home directory."""
-    for python in (Path(sys.executable).resolve(), Path(f"/usr/bin/python{sysconfig.get_python_version()}")):
-        if python.exists() and (not IS_ROOT or all(path.stat().st_mode & stat.S_IXOTH for path in python.parents)):
-            return python
-    return skip_unless_ci(f"only root can run {sys.executable}; install the same version as /usr/bin/python3")
+    """Return this Python without links, which may lead through root's home directory."""
+    python = Path(sys.executable).resolve()
+    if IS_ROOT and not all(path.stat().st_mode & stat.S_IXOTH for path in python.parents):
+        skip_unless_ci(f"only root can run {python}; use a Python that is installed for all users")
+    return python
 
 
 def _link_libraries(site_packages: Path) -> None:
@@ -167,7 +166,7 @@ class Deployment:
         if IS_ROOT:
             self._user = {"user": user_id, "group": user_id, "extra_groups": []}
 
-    def start(self, arguments: Sequence[str], **options: Any) -> "subprocess.Popen[str]":
+    def start(self, arguments: Sequence[str], **options: Any) -> subprocess.Popen[str]:
         """options: for Popen."""
         options = {"cwd": self.directory, "env": self.environment, "stdin": subprocess.DEVNULL, **self._user, **options}
         return subprocess.Popen([self._program, *arguments], text=True, **options)

@@ -76,7 +76,7 @@ class ForkedProcess:
             self._socket.settimeout(timeout)
             try:
                 self.returncode = self._receive_integer()
-            except (TimeoutError, BlockingIOError):
+            except TimeoutError, BlockingIOError:
                 raise subprocess.TimeoutExpired("aggregator", timeout or 0) from None
             self._socket.close()
         return self.returncode
@@ -109,7 +109,7 @@ def run(
     environment: Mapping[str, str],
     timeout: float = WAIT_LIMIT_S,
     program: str = "aggregator",
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     """Run a command and wait for it, like subprocess.run."""
     with TemporaryFile() as stdout, TemporaryFile() as stderr:
         process = ForkedProcess(arguments, folder, environment, stdout, stderr, program=program)
@@ -157,7 +157,7 @@ def _server_socket() -> str:
     return f"{folder}/socket"
 
 
-def _start_server(listener: int) -> "subprocess.Popen[bytes]":
+def _start_server(listener: int) -> subprocess.Popen[bytes]:
     ignored = ("AGGREGATOR_", "SCRAPY_", "PYTHONPATH")  # the server outlives the test that has set them
     return subprocess.Popen(
         [sys.executable, "-m", "tests.support.forked", str(listener)],

@@ -72,7 +72,7 @@ class History:
         self._corrector.undo(self.hidden.pop(post))
 
     @contextmanager
-    def branch(self) -> Iterator["History"]:
+    def branch(self) -> Iterator[History]:
         """A copy of the project, for a step after which the stories no longer follow the outlet."""
         archive = shutil.copytree(self.config.archive_dir, self.folder / uuid4().hex)
         config = self._with_empty_index().model_copy(update={"archive_dir": archive})

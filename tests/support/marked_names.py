@@ -20,7 +20,7 @@ class Example:
     def __str__(self) -> str:
         return f"{self.title} {self.body}".strip()[:100]
 
-    def without_marks(self) -> "Example":
+    def without_marks(self) -> Example:
         return replace(self, title=self.title.replace("*", ""), body=self.body.replace("*", ""))
 
 

@@ -2,15 +2,13 @@
 
 from collections.abc import Callable, Iterator
 from operator import attrgetter
-from typing import TypeVar
 
 MAX_PAGES = 200
-_Page = TypeVar("_Page")
 
 
-def follow_pages(
-    fetch: Callable[[str | None], _Page], find_next: Callable[[_Page], str | None] = attrgetter("next")
-) -> Iterator[_Page]:
+def follow_pages[T](
+    fetch: Callable[[str | None], T], find_next: Callable[[T], str | None] = attrgetter("next")
+) -> Iterator[T]:
     """Yield each page. fetch: gets the cursor that *find_next* has found in the previous page, and None at first."""
     cursors: list[str | None] = [None]
     for _ in range(MAX_PAGES):

@@ -25,6 +25,5 @@ def read_last_release(file_name: str) -> bytes:
 def unpack_project(release: Path, folder: Path) -> Path:
     """Write the project of a release into the folder, just as that release has left it."""
     with tarfile.open(release / "project.tar.xz") as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
         archive.extractall(folder)
     return folder

@@ -32,7 +32,7 @@ READER = ("reader", "open sesame")
 NGINX = Path("/usr/sbin/nginx")
 SYSTEM_PATH = re.compile(r"(?<![\w/])/(?=etc/|opt/|srv/|usr/local/|var/backups/)")
 DEBIAN_FOLDERS = ("etc/cron.daily", "etc/nginx/conf.d", "etc/systemd/system", "srv", "usr/local/bin", "var/backups")
-INSTALLATION = re.compile(r"^(?:python3 -m venv |/opt/aggregator/bin/pip ).*", re.MULTILINE)
+INSTALLATION = re.compile(r"^(?:\S+ -m venv |/opt/aggregator/bin/pip ).*", re.MULTILINE)
 IMITATED_COMMANDS = ("apt-get", "useradd", "certbot", "systemctl")
 NGINX_MAIN_CONFIGURATION = """
 daemon off;

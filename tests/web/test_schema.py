@@ -25,7 +25,7 @@ def fuzz_api(app: FastAPI, headers: dict[str, str] | None = None) -> set[int]:
 
     @given(case=schema.as_strategy())
     @settings(max_examples=MAX_EXAMPLES, database=None, suppress_health_check=[*HealthCheck])
-    def check_response(case: "Case[Any]") -> None:
+    def check_response(case: Case[Any]) -> None:
         excluded: list[Any] = [positive_data_acceptance]  # a schema can't describe dates in natural language
         statuses.add(case.call_and_validate(headers=headers, excluded_checks=excluded).status_code)
 

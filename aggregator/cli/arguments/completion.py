@@ -15,7 +15,7 @@ def complete_site(incomplete: str) -> list[str]:
     """The site names that start with this text."""
     try:
         return sorted(name for name in _scan_site_names() if name.startswith(incomplete))
-    except (AggregatorError, ImportError, OSError):
+    except AggregatorError, ImportError, OSError:
         return []
 
 

@@ -97,7 +97,7 @@ def import_archives(
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def _import_files(sources: Sequence[str], importer: ArchiveImporter, display: "_ImportDisplay") -> None:
+def _import_files(sources: Sequence[str], importer: ArchiveImporter, display: _ImportDisplay) -> None:
     for position, source in enumerate(sources, 1):
         try:
             display.run(f"{position}/{len(sources)}", partial(importer.import_archive, source))
@@ -110,7 +110,7 @@ def _import_period(
     period: CcNewsPeriod,
     open_index: Callable[[], Index],
     importer: ArchiveImporter,
-    display: "_ImportDisplay",
+    display: _ImportDisplay,
     *,
     dry_run: bool,
 ) -> None:

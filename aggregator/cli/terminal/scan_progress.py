@@ -2,15 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from typing import TypeVar
 
 from rich.console import Console
 from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn, TimeRemainingColumn
 
 from aggregator.index import Index, Search
 from aggregator.index.query.visibility import ALL_STORED
-
-T = TypeVar("T")
 
 
 class ScanProgress:
@@ -25,7 +22,7 @@ class ScanProgress:
         """Name the present step."""
         self._progress.update(self._step, description=message)
 
-    def track(self, stories: Iterable[T]) -> Iterator[T]:
+    def track[T](self, stories: Iterable[T]) -> Iterator[T]:
         """Yield the stories of a scan, and show which share of the index they are."""
         total = self._index.search(Search(ALL_STORED, limit=0, deduplicated=False)).total
         scan = self._progress.add_task("reading all stories")

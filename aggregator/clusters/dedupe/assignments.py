@@ -35,7 +35,7 @@ class Assignment:
         """Return whether a user chose the cluster."""
         return self.joined.startswith(MANUAL_PREFIX)
 
-    def replaces(self, stored: "Assignment") -> bool:
+    def replaces(self, stored: Assignment) -> bool:
         """Return whether this computed assignment should be written over the stored one.
 
         A user's choice is only overwritten if this assignment has the same reason, makes the story a duplicate, or

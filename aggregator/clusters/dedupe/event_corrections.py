@@ -52,7 +52,7 @@ class EventCorrection:
     person: str = ""
     occupations: tuple[str, ...] = ()
 
-    def with_person(self, gazetteer: Gazetteer, chosen: Story | None) -> "EventCorrection":
+    def with_person(self, gazetteer: Gazetteer, chosen: Story | None) -> EventCorrection:
         """Return the correction with the id and the occupations that the removed person has in the gazetteer.
 
         chosen: the story that the editor chose. If even that one prints the person's own occupation beside the name,

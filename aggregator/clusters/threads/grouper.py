@@ -14,7 +14,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from operator import attrgetter, itemgetter
-from typing import TypeVar
 
 from aggregator.clusters.threads.similarity import GroupSummary, ThreadStory, link_margin
 from aggregator.utils.postings import Postings
@@ -25,7 +24,6 @@ STORIES_PER_KEY = 20  # the nearest in time, for each person and term
 MAX_CANDIDATES = 6
 ID_CHARS = 12
 
-T = TypeVar("T")
 _day = attrgetter("day")
 _posted_day = itemgetter(0)
 
@@ -226,7 +224,7 @@ def lookup_keys(story: ThreadStory) -> Sequence[str]:
     return [*dict.fromkeys((*story.people, *story.terms[:LOOKUP_TERMS]))]
 
 
-def _span(stories: Sequence[T], day: float, key: Callable[[T], float] = _day) -> tuple[int, int]:
+def _span[T](stories: Sequence[T], day: float, key: Callable[[T], float] = _day) -> tuple[int, int]:
     """The slice of the sorted stories that are within SPAN_DAYS of a day, in whole days."""
     midnight = float(int(day))
     return bisect_left(stories, midnight - SPAN_DAYS, key=key), bisect_left(stories, midnight + SPAN_DAYS, key=key)

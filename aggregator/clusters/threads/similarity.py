@@ -53,7 +53,7 @@ class ThreadStory:
     people: tuple[str, ...] = ()
     matters: tuple[str, ...] = ()
 
-    def __lt__(self, other: "ThreadStory") -> bool:
+    def __lt__(self, other: ThreadStory) -> bool:
         return (self.day, self.id) < (other.day, other.id)
 
     @classmethod

@@ -5,7 +5,6 @@ import re
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from statistics import mean
-from typing import TypeVar
 
 from scrapy.http import Response
 
@@ -26,7 +25,6 @@ from aggregator.pipeline.stats.backfill_report import BackfillReport
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.utils.urls import canonical, is_gallery_like, is_listing_like
 
-T = TypeVar("T")
 MAX_LISTS = 50_000  # of one site; a sitemap for each day of thirty years makes 11,000
 MAX_FAILURES_IN_A_ROW = 10  # of lists, for reasons that usually pass
 LINKS_AT_ONCE = 500  # few enough for the cache of `canonical`, which each filter calls
@@ -192,7 +190,7 @@ class ListReader:
         if not self._counts.sources or not await self._turns.wait_out_outage(earlier_failures):
             raise failure
 
-    async def _parse(self, parse: Callable[[ListParser], Awaitable[T | None]], url: str, response: Response) -> T:
+    async def _parse[T](self, parse: Callable[[ListParser], Awaitable[T | None]], url: str, response: Response) -> T:
         def report_limit(message: str) -> None:
             self._report.unread_lists[response.url] = message
 

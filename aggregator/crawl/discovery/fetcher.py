@@ -6,7 +6,6 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from hashlib import sha256
-from typing import ParamSpec, TypeVar
 
 from scrapy import Request
 from scrapy.http import Response
@@ -24,8 +23,6 @@ from aggregator.model import PageRecord
 from aggregator.pipeline.run import Run
 from aggregator.utils.urls import BadUrl, canonical_source
 
-P = ParamSpec("P")
-T = TypeVar("T")
 log = logging.getLogger("aggregator.spiders.discovery.fetcher")  # docs/monitoring.md shows it
 MAX_VALIDATOR_AGE = timedelta(days=1)  # then a source is fetched unconditionally: some servers answer 304 for ever
 
@@ -134,7 +131,7 @@ class SourceFetcher:
         self.record_failure(poll, url, reason)
         return None
 
-    async def parse(
+    async def parse[**P, T](
         self, poll: SourcePoll, url: str, parser: Callable[P, T], *args: P.args, **kwargs: P.kwargs
     ) -> T | None:
         """The result of *parser*, or None if it fails. It runs in a thread, because hostile input takes seconds."""

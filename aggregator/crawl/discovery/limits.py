@@ -3,11 +3,9 @@
 import heapq
 import re
 from collections.abc import Callable, Iterable, Sequence
-from typing import TypeVar
 
 from aggregator.crawl.discovery.timestamps import parse_timestamp
 
-T = TypeVar("T")
 OnLimit = Callable[[str], object]  # is called with a phrase that names a limit, and says what was left out
 WHOLE_ENTRIES_SHARE = 0.25  # of the room goes to the newest entries, however many older ones there are
 MAX_SHORT_TEXT_CHARS = 1000  # of a summary that a shortened entry keeps
@@ -34,7 +32,7 @@ def newest_positions(dates: Iterable[str], count: int, limit: int) -> list[int]:
     return [-negative_position for _, _, negative_position in heapq.nlargest(limit, ranks)]
 
 
-def newest_entries(entries: Sequence[T], limit: int, read_date: Callable[[T], str], on_limit: OnLimit) -> list[int]:
+def newest_entries[T](entries: Sequence[T], limit: int, read_date: Callable[[T], str], on_limit: OnLimit) -> list[int]:
     """Return the positions of the newest entries, newest first. Only those near both ends of the feed are dated."""
     if len(entries) > limit:
         on_limit(f"only the newest {limit:,} of its {len(entries):,} entries are read, which is the limit for a feed")

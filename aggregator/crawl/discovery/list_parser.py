@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TypeVar
 
 from scrapy.http import Response
 
@@ -13,8 +12,6 @@ from aggregator.crawl.discovery.headers import content_type
 from aggregator.crawl.discovery.limits import OnLimit
 from aggregator.crawl.discovery.links import MAX_LINKS, Link
 from aggregator.crawl.discovery.site import Site
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +57,7 @@ class ListParser:
         self.spider.detect_move(self.url, self.response.url, listing.links)
         return replace(listing, links=tuple(link for link in listing.links if self.spider.looks_like_story(link.url)))
 
-    async def _parse(self, parser: Callable[..., T]) -> T | None:
+    async def _parse[T](self, parser: Callable[..., T]) -> T | None:
         return await self.fetcher.parse(self.poll, self.url, parser, on_limit=self.on_limit)
 
 

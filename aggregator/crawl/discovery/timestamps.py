@@ -50,7 +50,7 @@ def _parse_standard(text: str) -> datetime | None:
     """ISO 8601 or RFC 822."""
     try:
         return to_utc(datetime.fromisoformat(text))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         pass
     if HALF_DAY.search(text):  # the RFC 822 parser would ignore "PM"
         return None
@@ -59,7 +59,7 @@ def _parse_standard(text: str) -> datetime | None:
     normalised = _LOOSE_OFFSET.sub(_pad_offset, normalised)
     try:
         timestamp = parsedate_to_datetime(normalised)
-    except (ValueError, OverflowError, IndexError):
+    except ValueError, OverflowError, IndexError:
         return None
     has_unknown_zone = timestamp.tzinfo is None and text[-1].isalpha()  # such as "ET"
     return None if has_unknown_zone else to_utc(timestamp)
@@ -80,7 +80,7 @@ def _parse_free_form(text: str, language: str) -> datetime | None:
 def _load_zone(name: str) -> tzinfo:
     try:
         return ZoneInfo(name)
-    except (ZoneInfoNotFoundError, ValueError):
+    except ZoneInfoNotFoundError, ValueError:
         return UTC
 
 

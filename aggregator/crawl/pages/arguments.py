@@ -24,7 +24,7 @@ def _convert(name: str, value: Any, default: Any) -> Any:
             return BOOLEANS[value.strip().lower()]
         if isinstance(default, int | float):
             return type(default)(value)
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         raise BadInput(f"-a {name}={value}: expected a value like {default!r}") from None
     if isinstance(default, tuple | list):
         return type(default)(part.strip() for part in value.split(",") if part.strip())

@@ -20,7 +20,7 @@ def summarise_output(job: str, stdout: str) -> str:
             counts_by_site: Mapping[str, Mapping[str, Any]] = json.loads(text)
             summaries = [summarise_crawl(counts) for counts in counts_by_site.values()]
             text = "; ".join(summaries) or NOT_DUE
-        except (ValueError, KeyError, AttributeError, TypeError):
+        except ValueError, KeyError, AttributeError, TypeError:
             return f"could not parse the output of {job}"
     return text[:MAX_CHARS] or NOTHING_TO_DO
 

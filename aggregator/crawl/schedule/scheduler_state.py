@@ -36,7 +36,7 @@ class Stall:
     description: str
     is_confirmed: bool = False
 
-    def seen_at(self, now: datetime) -> "Stall":
+    def seen_at(self, now: datetime) -> Stall:
         """Return the stall as a process that still finds it at this time reports it."""
         return replace(self, is_confirmed=now - self.noticed >= CONFIRM_AFTER)
 

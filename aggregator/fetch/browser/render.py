@@ -31,7 +31,7 @@ class Render:
             self._browser = Chromium(crawler)
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Render":
+    def from_crawler(cls, crawler: Crawler) -> Render:
         """The add-on enables this middleware only for a spider with `needs_browser`."""
         return cls(crawler)
 

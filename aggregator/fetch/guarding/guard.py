@@ -25,7 +25,7 @@ class Guard:
         crawler.signals.connect(self.request_scheduled, signal=signals.request_scheduled)
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Guard":
+    def from_crawler(cls, crawler: Crawler) -> Guard:
         """Reads ALLOWED_PRIVATE_HOSTS, which are exempt from the checks."""
         return cls(crawler)
 

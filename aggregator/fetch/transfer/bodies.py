@@ -27,7 +27,7 @@ class Bodies:
         self._max_bytes = limit
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Bodies":
+    def from_crawler(cls, crawler: Crawler) -> Bodies:
         """DOWNLOAD_MAXSIZE also limits the decompressed body, unless the request has its own limit."""
         return cls(crawler.settings.getint("DOWNLOAD_MAXSIZE"))
 

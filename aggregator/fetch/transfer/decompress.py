@@ -1,20 +1,15 @@
 """Decompresses response bodies within a size limit, so that a compression bomb is harmless."""
 
 import re
-import sys
 import zlib
 from collections.abc import Callable, Generator, Iterator
+from compression import zstd
 from itertools import pairwise
 from typing import Any
 
 import brotli
 
 from aggregator.fetch.failures import BadEncoding, TooLarge
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
 
 STEP_BYTES = 64 * 1024  # processed at a time, and so the most that a bomb can exceed the limit by
 MAX_LAYERS = 2  # nested encodings; each one can cost as much as the limit

@@ -125,7 +125,7 @@ class Handler(BaseDownloadHandler):
             raise Offline(f"{request.url!r} was not requested, because no host answers. Check the network connection")
         try:
             response = await self._download(self._session(is_exempt=False), request)
-        except (TimeoutError, aiohttp.ClientConnectorError):
+        except TimeoutError, aiohttp.ClientConnectorError:
             network.record_failure(host)
             raise
         network.record_success()

@@ -35,7 +35,7 @@ class Refresh:
         self._max_delay_s = longest_s
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Refresh":
+    def from_crawler(cls, crawler: Crawler) -> Refresh:
         """Reads METAREFRESH_MAXDELAY. Raises NotConfigured if METAREFRESH_ENABLED is off."""
         if not crawler.settings.getbool("METAREFRESH_ENABLED"):
             raise NotConfigured

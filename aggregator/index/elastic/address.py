@@ -30,7 +30,7 @@ class ElasticAddress:
     hosted_url: str = ""
 
     @classmethod
-    def parse(cls, address: str) -> "ElasticAddress":
+    def parse(cls, address: str) -> ElasticAddress:
         """Parse "https://[USER:PASSWORD@]HOST[:PORT][,HOST[:PORT]…][/PREFIX][/NAME]". Raises BadSetting.
 
         User and password are percent-encoded.

@@ -6,7 +6,7 @@ may replace the index at any time.
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from elasticsearch import AuthorizationException
 
@@ -15,8 +15,6 @@ from aggregator.index.elastic.mapping import index_body
 from aggregator.index.elastic.server import ElasticServer
 from aggregator.index.elastic.writes import DocumentsRejected
 from aggregator.model import Story
-
-T = TypeVar("T")
 
 
 def new_index_body(server: ElasticServer, section: str, shards: int, replicas: int | None) -> dict[str, Any]:
@@ -28,7 +26,7 @@ def new_index_body(server: ElasticServer, section: str, shards: int, replicas: i
     return body
 
 
-def write_stories(
+def write_stories[T](
     server: ElasticServer, index: str, stories: Sequence[Story], write: Callable[[Sequence[Story]], T]
 ) -> T:
     """Call *write*, and repeat it with the mapping added if that was missing. Without the right, drop `custom`."""

@@ -95,7 +95,7 @@ def _parse_period(text: str, parse_time: TimeParser | None) -> _Period | None:
         else:
             start = parse_iso_datetime(text)
         return start, start + _INSTANT
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

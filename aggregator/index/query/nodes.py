@@ -115,17 +115,17 @@ class Between:
 
 @dataclass(frozen=True, slots=True)
 class And:
-    parts: tuple["Node", ...]
+    parts: tuple[Node, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Or:
-    parts: tuple["Node", ...]
+    parts: tuple[Node, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Not:
-    part: "Node"
+    part: Node
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +136,7 @@ class InRoster(Or):
     field: Literal["celebrity", "about"]
 
     @classmethod
-    def of(cls, name: str, field: Literal["celebrity", "about"], ids: Iterable[str]) -> "InRoster":
+    def of(cls, name: str, field: Literal["celebrity", "about"], ids: Iterable[str]) -> InRoster:
         """Without ids it matches nothing, whereas Elasticsearch takes an `Or` without parts for everything."""
         tags = tuple(Exact(field, id) for id in ids)
         return cls(tags or (Not(Everything()),), name, field)
@@ -151,21 +151,21 @@ class FixedWords(Or):
     """An `Or` of words from a list of the program's own. A backend may compile it once, and keep the result."""
 
     # Every query is hashed and printed to find its compiled form, which would take long for so many words.
-    parts: tuple["Node", ...] = dataclasses.field(hash=False, repr=False)
+    parts: tuple[Node, ...] = dataclasses.field(hash=False, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
 class Best:
     """Matches like `Or`, but takes the highest score of the parts instead of their sum."""
 
-    parts: tuple["Node", ...]
+    parts: tuple[Node, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Weighted:
     """Multiplies the score of the part by a positive factor."""
 
-    part: "Node"
+    part: Node
     factor: float
 
 
@@ -173,7 +173,7 @@ class Weighted:
 class Constant:
     """Gives every match of the part the same score. With a score of 0 it is a filter."""
 
-    part: "Node"
+    part: Node
     score: float
 
 
@@ -181,8 +181,8 @@ class Constant:
 class Preferring:
     """Matches the part, and adds the score of each node in `better` that also matches."""
 
-    part: "Node"
-    better: tuple["Node", ...]
+    part: Node
+    better: tuple[Node, ...]
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,11 +37,11 @@ class StoryFeatures:
     has_doubtful_body: bool = False
 
     @classmethod
-    def from_story(cls, story: Story) -> "StoryFeatures":
+    def from_story(cls, story: Story) -> StoryFeatures:
         return cls.from_fields({name: getattr(story, name) for name in FIELDS})
 
     @classmethod
-    def from_fields(cls, fields: Mapping[str, Any]) -> "StoryFeatures":
+    def from_fields(cls, fields: Mapping[str, Any]) -> StoryFeatures:
         """fields: the FIELDS of a story."""
         has = {
             "byline": bool(fields["authors"]),
@@ -69,7 +69,7 @@ class Completeness:
     doubtful_bodies: int = 0
 
     @classmethod
-    def from_features(cls, stories: Sequence[StoryFeatures]) -> "Completeness":
+    def from_features(cls, stories: Sequence[StoryFeatures]) -> Completeness:
         if not stories:
             return cls()
         shares = {name: sum(story.has[name] for story in stories) / len(stories) for name in SHARES}

@@ -179,7 +179,7 @@ def _parse_list(text: str, max_chars: int = MAX_LIST_CHARS) -> list[object] | No
     try:
         with warnings.catch_warnings(action="ignore"):  # Python warns of a backslash that begins no escape sequence
             parsed = ast.literal_eval(text)
-    except (ValueError, SyntaxError, TypeError, RecursionError, MemoryError):
+    except ValueError, SyntaxError, TypeError, RecursionError, MemoryError:
         return None
     if not isinstance(parsed, list):
         return None

@@ -55,7 +55,7 @@ def _retag(index: Index, config: Config, now: datetime, limit_s: float) -> str:
     while has_more and time.monotonic() < deadline:
         try:
             has_more = retagger.run_batch(datetime.now(UTC))
-        except (IndexBehind, WatchBusy):
+        except IndexBehind, WatchBusy:
             time.sleep(WAIT_S)
         if deadline == inf:  # the time counts from the end of the first batch, which also loads the gazetteer
             deadline = time.monotonic() + limit_s

@@ -142,7 +142,7 @@ class Entry:
         links: tuple[Relationship, ...] = (),
         fame: int = 1,
         source: str = "",
-    ) -> "Entry":
+    ) -> Entry:
         """Create an entry. Raises BadGazetteer if the id or the name is empty.
 
         marked: the aliases. One that equals the name sets the conditions of the name itself.
@@ -197,7 +197,7 @@ class Group:
     @classmethod
     def of(
         cls, slug: str, name: str, marked: tuple[Alias, ...], kind: str, members: tuple[str, ...], source: str = ""
-    ) -> "Group":
+    ) -> Group:
         """Create a group. Raises BadGazetteer if the id or the name is empty.
 
         marked: the aliases. One that equals the name sets the conditions of the name itself.

@@ -136,7 +136,7 @@ class _SourceData:
     problems: tuple[str, ...]
 
     @classmethod
-    def read(cls, people_file: Path | None, folder: Path | None) -> "_SourceData":
+    def read(cls, people_file: Path | None, folder: Path | None) -> _SourceData:
         """Raises BadGazetteer at the first row that cannot be read."""
         if folder:
             people = list(table.read_people(*_person_files(folder)))

@@ -40,7 +40,7 @@ class Rows(Mapping[str, Entry]):
         self._parsed: dict[str, Entry] = {}
 
     @classmethod
-    def of(cls, lines: Mapping[str, str]) -> "Rows":
+    def of(cls, lines: Mapping[str, str]) -> Rows:
         """lines: "SOURCE<tab>LINE" by id, where LINE is as in `table.read_person_lines`, or an entry as JSON."""
         rows = cls()
         rows._lines = lines

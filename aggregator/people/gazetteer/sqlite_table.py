@@ -6,11 +6,10 @@ from collections.abc import ItemsView, Iterator, Mapping, ValuesView
 from functools import cached_property
 from pathlib import Path
 from threading import Lock
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import msgspec
 
-Value = TypeVar("Value")
 PAGE_CACHE_KIB = 256  # SQLite's default is eight times that, which a table that is read only once would fill
 
 
@@ -43,7 +42,7 @@ class ReadOnlyDatabase:
             yield from self._connection.execute(sql)
 
 
-class SqliteTable(Mapping[str, Value]):
+class SqliteTable[Value](Mapping[str, Value]):
     """A mapping that `write_table` stored. Iterating over it loads it into memory, in the original order."""
 
     def __init__(self, database: ReadOnlyDatabase, name: str, value_type: Any) -> None:
@@ -94,6 +93,6 @@ class SqliteTable(Mapping[str, Value]):
         return self.to_dict().values()
 
 
-def in_memory(table: Mapping[str, Value]) -> Mapping[str, Value]:
+def in_memory[Value](table: Mapping[str, Value]) -> Mapping[str, Value]:
     """The table as a dictionary, for callers that look up every word of a text."""
     return table.to_dict() if isinstance(table, SqliteTable) else table

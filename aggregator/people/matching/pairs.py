@@ -4,7 +4,6 @@ The functions take the well-known people as a mapping from id to `Outline`, the 
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import TypeVar
 
 from aggregator.people import english
 from aggregator.people.gazetteer import Gazetteer
@@ -17,7 +16,6 @@ WELL_KNOWN_FAME = 2  # from this level of fame, first names or a family name can
 
 PersonIds = tuple[str, ...]
 Pair = tuple[Outline, Outline]
-Name = TypeVar("Name", str, tuple[str, str])
 
 
 def derive_first_name_pairs(
@@ -65,7 +63,9 @@ def _family_names(person: Outline) -> set[str]:
     return names - {""} - english.COMMON_WORDS - english.SURNAMES
 
 
-def _pick_best_known(named_pairs: Iterable[tuple[Name, Pair]]) -> Iterator[tuple[Name, PersonIds]]:
+def _pick_best_known[Name: (str, tuple[str, str])](
+    named_pairs: Iterable[tuple[Name, Pair]],
+) -> Iterator[tuple[Name, PersonIds]]:
     """For each name, yield the pair whose less famous member is the most famous."""
     best: dict[Name, tuple[int, PersonIds]] = {}
     for name, pair in named_pairs:

@@ -1,12 +1,9 @@
 """Splits files or records into groups of bounded size."""
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def group_by_size(items: Iterable[T], size_bytes: Callable[[T], int], max_bytes: int) -> Iterator[list[T]]:
+def group_by_size[T](items: Iterable[T], size_bytes: Callable[[T], int], max_bytes: int) -> Iterator[list[T]]:
     """Groups of consecutive items that together stay within *max_bytes*. A larger item is a group of its own."""
     group: list[T] = []
     group_bytes = 0

@@ -191,7 +191,7 @@ def _parse_transferred(record: Any, site: str) -> Page | None:
         head = record.http_headers or _HTTP_PARSER.parse(record.raw_stream)
         fetched = datetime.fromisoformat(record.rec_headers.get_header("WARC-Date") or "")
         fetched = fetched.astimezone(UTC) if fetched.tzinfo else fetched.replace(tzinfo=UTC)
-    except (EOFError, ValueError, OverflowError):
+    except EOFError, ValueError, OverflowError:
         return None
     headers = {name.lower(): value for name, value in head.headers}
     if head.get_statuscode() != "200" or "html" not in headers.get("content-type", "html").lower():

@@ -10,6 +10,7 @@ import os
 import struct
 import sys
 from collections.abc import Container, Iterable, Iterator, Sequence
+from compression import zstd
 from dataclasses import dataclass
 from datetime import datetime
 from io import BytesIO
@@ -18,11 +19,6 @@ from typing import BinaryIO, NamedTuple
 import msgspec
 
 from aggregator.pipeline.archive.batches import group_by_size
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
 
 log = logging.getLogger(__name__)
 SUFFIX = ".warc.zst"

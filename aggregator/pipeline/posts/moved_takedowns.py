@@ -36,7 +36,7 @@ class MovedTakedowns:
         (stored,) = await asyncio.to_thread(self._index.get, [item.record.story])
         try:
             story = item.story or await self._pool.read(item.page)
-        except (Drop, UnreadablePage):
+        except Drop, UnreadablePage:
             return
         if stored and same_post.is_same_post_after_redirect(stored, story, item.record.url):
             self._moves.append((stored, {normalise_url(item.page.url), story.canonical_url}))

@@ -26,7 +26,7 @@ class RetagStats:
     changed: int = 0
     failed: int = 0
 
-    def __add__(self, other: "RetagStats") -> "RetagStats":
+    def __add__(self, other: RetagStats) -> RetagStats:
         return RetagStats(self.read + other.read, self.changed + other.changed, self.failed + other.failed)
 
 

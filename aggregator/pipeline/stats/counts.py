@@ -155,7 +155,7 @@ class CrawlCounts:
             counts["backfill"] = self.backfill.to_dict()
         return counts | {name: dict(getattr(self, name)) for name in (*REASONS, "headline_outcomes")}
 
-    def add(self, other: "CrawlCounts") -> None:
+    def add(self, other: CrawlCounts) -> None:
         """Add the counts of another crawl to these."""
         for name in (*COUNTS, "not_modified"):
             setattr(self, name, getattr(self, name) + getattr(other, name))

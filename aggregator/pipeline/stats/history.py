@@ -101,7 +101,7 @@ class CallStats:
     seconds: float = 0.0
     refused: int = 0
 
-    def plus(self, other: "CallStats") -> "CallStats":
+    def plus(self, other: CallStats) -> CallStats:
         return CallStats(self.calls + other.calls, self.seconds + other.seconds, self.refused + other.refused)
 
 
@@ -112,7 +112,7 @@ class PipelineTimings:
     stages: Mapping[str, CallStats] = field(default_factory=dict)
     index: Mapping[str, CallStats] = field(default_factory=dict)
 
-    def plus(self, other: "PipelineTimings") -> "PipelineTimings":
+    def plus(self, other: PipelineTimings) -> PipelineTimings:
         return PipelineTimings(_add_stats(self.stages, other.stages), _add_stats(self.index, other.index))
 
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import partial
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from aggregator.config import Config, project
 from aggregator.drops import Drop
@@ -26,8 +26,6 @@ if TYPE_CHECKING:
     from aggregator.pipeline.read_stages import ReadPipeline
     from aggregator.reading import Note
 
-T = TypeVar("T")
-PageOrStory = TypeVar("PageOrStory", Page, Story)
 
 PRELOADED = (  # the template or the fork server imports these once for all workers
     "aggregator.pipeline.workers.preload",  # first, because it pauses the garbage collector
@@ -111,7 +109,9 @@ class ReaderPool:
         """End the workers. Pages that are being read are cancelled."""
         self._pool.close()
 
-    def _submit(self, function: Callable[[PageOrStory], T], page: PageOrStory) -> "Future[T]":
+    def _submit[PageOrStory: (Page, Story), T](
+        self, function: Callable[[PageOrStory], T], page: PageOrStory
+    ) -> Future[T]:
         convert_error = partial(self._convert_error, page.url)
         return self._pool.submit(function, page, timeout_s=self._timeout_s, convert_error=convert_error)
 

@@ -30,7 +30,7 @@ STOP_EXIT_CODES = (-signal.SIGTERM, FORK_SERVER_DIED)
 STOP_PAUSE_S = 0.1  # lets the other processes that got the same signal exit
 
 # The workers that `fork_spare_workers` has forked, and that no pool has taken yet.
-_spare_workers: "list[_WorkerProcess]" = []
+_spare_workers: list[_WorkerProcess] = []
 
 
 def fork_spare_workers(count: int) -> None:
@@ -40,8 +40,7 @@ def fork_spare_workers(count: int) -> None:
     """
     source = _WorkerSource(multiprocessing.get_context("fork"))
     end_with_parent = _Task(signal_on_parent_exit, (signal.SIGKILL,), timeout_s=None)
-    for _ in range(count):
-        _spare_workers.append(source.start(end_with_parent))
+    _spare_workers.extend(source.start(end_with_parent) for _ in range(count))
 
 
 def has_spare_workers() -> bool:
@@ -63,7 +62,7 @@ class _Task:
     arguments: tuple[Any, ...]
     timeout_s: float | None
     convert_error: Callable[[BaseException], BaseException] = lambda error: error
-    future: "Future[Any]" = field(default_factory=Future)
+    future: Future[Any] = field(default_factory=Future)
 
     def fail(self, error: BaseException) -> None:
         self.future.set_exception(self.convert_error(error))
@@ -101,7 +100,7 @@ class ProcessPool:
         *arguments: Any,
         timeout_s: float | None = None,
         convert_error: Callable[[BaseException], BaseException] = lambda error: error,
-    ) -> "Future[Any]":
+    ) -> Future[Any]:
         """Call *function* in a worker, and return a future for its result.
 
         The future can fail with the function's own error, TimeoutError, ProcessExpired or CancelledError.
@@ -171,7 +170,7 @@ class ProcessPool:
             time.sleep(STOP_PAUSE_S)
         return self._ensure_worker(number).run(task)
 
-    def _ensure_worker(self, number: int) -> "_WorkerProcess":
+    def _ensure_worker(self, number: int) -> _WorkerProcess:
         """Return the worker of a thread. Start a new one if it has none, or if that has died or done enough tasks."""
         if self._is_closed:  # do not start a worker for tasks that were still queued
             raise CancelledError
@@ -183,7 +182,7 @@ class ProcessPool:
             worker = self._start_worker(number)
         return worker
 
-    def _start_worker(self, number: int) -> "_WorkerProcess":
+    def _start_worker(self, number: int) -> _WorkerProcess:
         """Give a thread a worker, and wait until it is ready."""
         worker = self._source.start(self._setup)
         with self._lock:
@@ -194,7 +193,7 @@ class ProcessPool:
         return worker
 
 
-def _choose_source(context: BaseContext, template: TemplateProcess | None) -> "_WorkerSource":
+def _choose_source(context: BaseContext, template: TemplateProcess | None) -> _WorkerSource:
     """Return the fastest source of workers that this process has."""
     if _spare_workers:
         return _SpareSource(context)
@@ -221,7 +220,7 @@ class _WorkerSource:
         """Return how many workers are worth using while *backlog* tasks wait."""
         return limit
 
-    def start(self, setup: _Task | None) -> "_WorkerProcess":
+    def start(self, setup: _Task | None) -> _WorkerProcess:
         """Return a new worker, which runs *setup* before it is ready. Raises ProcessExpired."""
         arguments = (setup.function, setup.arguments) if setup else ()
         connection, child_end = self.context.Pipe()
@@ -247,7 +246,7 @@ class _SpareSource(_WorkerSource):
             return limit
         return min(1 + backlog // BACKLOG_PER_SPARE_WORKER, limit)
 
-    def start(self, setup: _Task | None) -> "_WorkerProcess":
+    def start(self, setup: _Task | None) -> _WorkerProcess:
         with suppress(IndexError):
             return replace(_spare_workers.pop(), setup=setup)
         return super().start(setup)
@@ -262,7 +261,7 @@ class _TemplateSource(_WorkerSource):
     def prepare(self) -> None:
         """Start no resource tracker. It is a new interpreter, and forked workers don't need it."""
 
-    def start(self, setup: _Task | None) -> "_WorkerProcess":
+    def start(self, setup: _Task | None) -> _WorkerProcess:
         connection, child_end = multiprocessing.Pipe()
         with child_end, suppress(OSError):
             process = self.template.start_worker(run_tasks, child_end)
@@ -313,7 +312,7 @@ class _WorkerProcess:
         try:
             if self.connection.poll(timeout_s):
                 return self.connection.recv()
-        except (EOFError, ConnectionResetError):
+        except EOFError, ConnectionResetError:
             self.process.join()
             raise ProcessExpired(self.process.exitcode) from None
         self.process.kill()

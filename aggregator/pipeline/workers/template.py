@@ -73,7 +73,7 @@ class TemplateProcess:
             other_end.close()
             signal.pthread_sigmask(signal.SIG_SETMASK, mask)
 
-    def start_worker(self, main: Callable[[Connection], None], connection: Connection) -> "TemplateChild":
+    def start_worker(self, main: Callable[[Connection], None], connection: Connection) -> TemplateChild:
         """Fork a worker that calls *main* with its copy of the connection. Raises OSError if the template has died."""
         start = _WorkerStart(main, dict(os.environ), sys.path, os.getcwd())
         pid = self._request(start, [connection.fileno()])

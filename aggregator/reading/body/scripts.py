@@ -118,7 +118,7 @@ def _to_paragraphs(text: str) -> list[str]:
 def _html_to_paragraphs(fragment: str) -> list[str]:
     try:
         tree = html.fragment_fromstring(fragment, create_parent="div", parser=PARSER)
-    except (ParserError, ValueError):
+    except ParserError, ValueError:
         return []
     return extract_region(tree)[0]
 

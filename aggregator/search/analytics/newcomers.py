@@ -169,7 +169,7 @@ class Proposals:
             people=(),
             guess=None,
             contexts=_choose_contexts(stories, introductions),
-            worth=round(sum(map(_score, introductions, is_about)), 1),
+            worth=round(sum(map(_score, introductions, is_about, strict=True)), 1),
             days=len({(stories[0].time - story.time).days for story in stories}),
         )
         urls = {context.url for context in proposal.contexts}

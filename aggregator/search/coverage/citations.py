@@ -106,7 +106,7 @@ class _Statement:
     source: str
     words: frozenset[str]
 
-    def repeats(self, earlier: "_Statement") -> bool:
+    def repeats(self, earlier: _Statement) -> bool:
         evidence, earlier_evidence = self.citation.evidence, earlier.citation.evidence
         if evidence.label != earlier_evidence.label:
             return False

@@ -75,7 +75,7 @@ class Publishers:
     unlisted: Mapping[str, str]
 
     @classmethod
-    def of(cls, stories: Iterable[Story], outlets: Outlets) -> "Publishers":
+    def of(cls, stories: Iterable[Story], outlets: Outlets) -> Publishers:
         """An unlisted publisher is recognised by its own name, its site's name, and its domain."""
         unlisted: dict[str, str] = {}
         for story in stories:

@@ -52,7 +52,7 @@ class PublicationTime:
         """Whether the story has a reliable date with a time of day."""
         return self.dated is not None and not self.is_day
 
-    def is_surely_before(self, other: "PublicationTime") -> bool:
+    def is_surely_before(self, other: PublicationTime) -> bool:
         """Never true if the other story has no date: it may have been out long before we saw it."""
         return other.earliest is not None and self.latest + MINUTE <= other.earliest
 

@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice
-from typing import TypeVar
 
 from aggregator.search.ranking.events import WeightedEvent
 
@@ -20,8 +19,6 @@ SAME_OUTLET_FACTOR = 0.9
 SHARED_WORD_FACTOR = 0.8
 SHORT_LIST_WORD_FACTOR = 0.6
 
-_Event = TypeVar("_Event", bound=WeightedEvent)
-
 
 @dataclass(frozen=True, slots=True)
 class Slot:
@@ -31,12 +28,12 @@ class Slot:
     related: tuple[str, ...] = ()
 
 
-def choose_varied(
-    events: Iterable[_Event], discount: Callable[[_Event, Sequence[_Event]], float | None]
-) -> Iterator[tuple[_Event, float]]:
+def choose_varied[T: WeightedEvent](
+    events: Iterable[T], discount: Callable[[T, Sequence[T]], float | None]
+) -> Iterator[tuple[T, float]]:
     """Again and again, the event that is heaviest after its discount, with that weight. events: the heaviest first."""
     waiting = list(events)
-    chosen: list[_Event] = []
+    chosen: list[T] = []
     while True:
         best, best_weight = None, -1.0
         for position, event in enumerate(waiting):

@@ -68,6 +68,6 @@ def _start_time(pid: int) -> str:
     """Return the start of a process in clock ticks since boot, or "" if it has exited."""
     try:
         state, *columns = (PROC / str(pid) / "stat").read_text().rpartition(")")[2].split()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""
     return "" if state in _DEAD_STATES else columns[_START_TIME_COLUMN]

@@ -16,7 +16,7 @@ class OutletBranch:
 
     name: str
     row: str
-    children: tuple["OutletBranch", ...]
+    children: tuple[OutletBranch, ...]
 
 
 @dataclass(frozen=True, slots=True)

@@ -38,7 +38,7 @@ def read_original(submitted: SubmittedForm) -> WatchForm | None:
     """Return the form's values from before the edit, or None if the field "original" is missing or invalid."""
     try:
         return from_dict(WatchForm, json.loads(submitted["original"]))
-    except (ValueError, TypeError, RecursionError):
+    except ValueError, TypeError, RecursionError:
         return None
 
 

@@ -93,5 +93,5 @@ def _is_not_modified(request: Headers, response: Headers) -> bool:
         return tags == {"*"} or response["etag"].removeprefix("W/") in tags
     try:  # only feeds have Last-Modified
         return parsedate_to_datetime(request["if-modified-since"]) >= parsedate_to_datetime(response["last-modified"])
-    except (KeyError, ValueError, TypeError):  # a date is missing, invalid, or has no time zone
+    except KeyError, ValueError, TypeError:  # a date is missing, invalid, or has no time zone
         return False

@@ -65,7 +65,7 @@ def visible_changes(context: AppContext, key: ApiKey, before: str = "", story: s
 
 def summarise_changes(context: AppContext, changes: Sequence[LoggedChange]) -> tuple[ChangeSummary, ...]:
     stories = context.index.get([change.details.get("story") or "" for change in changes])
-    return tuple(map(_summarise, changes, stories))
+    return tuple(map(_summarise, changes, stories, strict=True))
 
 
 def people_of_event(stories: Sequence[Story]) -> list[tuple[TaggedPerson, list[Story]]]:

@@ -44,7 +44,7 @@ class ThreadHeadline:
     size: int
     outlets: int
     denial: QuotedEvidence | None
-    related: tuple["ThreadHeadline", ...]
+    related: tuple[ThreadHeadline, ...]
 
 
 @dataclass(frozen=True, slots=True)

@@ -58,5 +58,5 @@ def _in_timezone(clock: Clock, timezone: str | None) -> Clock:
         return clock
     try:
         return Clock(ZoneInfo(timezone), clock.now)
-    except (KeyError, ValueError, OSError):
+    except KeyError, ValueError, OSError:
         raise BadInput(f"{timezone!r} is not a time zone; use a name such as Europe/London") from None

@@ -23,7 +23,7 @@ from tests.support.waiting import WAIT_LIMIT_S
 ROOT = Path(__file__).parents[3]
 
 
-def run_demo(folder: Path, *arguments: str) -> "subprocess.CompletedProcess[str]":
+def run_demo(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     """Run the demo as `make demo` does, with a relative path to the program."""
     program = os.path.relpath(Path(sys.executable).with_name("aggregator"), ROOT)
     command = [program, "demo", str(folder), *arguments]

@@ -88,11 +88,6 @@ def test_low_disk_space_is_reported(
     assert parse_checks(run("doctor").stdout)["disk"].startswith(status)
 
 
-def test_an_old_python_is_reported(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(doctor, "OLDEST_PYTHON", (99, 0))
-    assert "install Python 99.0 or newer" in parse_checks(run("doctor").stdout)["python"]
-
-
 def test_a_project_without_sites_gets_a_hint_to_add_one(
     run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -58,7 +58,7 @@ class Life:
     name: str
     trouble: Mapping[str, object] = field(default_factory=dict)
     trouble_lasts: timedelta = timedelta.max
-    event: Callable[["Project"], None] = lambda project: None
+    event: Callable[[Project], None] = lambda project: None
     sites: Mapping[str, str] = field(default_factory=lambda: THREE_SITES)
     settings: Mapping[str, object] = field(default_factory=dict)
     crawl_takes: timedelta = timedelta()

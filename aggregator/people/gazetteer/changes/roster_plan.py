@@ -31,7 +31,7 @@ class RosterEditor:
     merged: Mapping[str, str]
 
     @classmethod
-    def open(cls, name: str, rosters: Mapping[str, Roster], merged: Mapping[str, str]) -> "RosterEditor":
+    def open(cls, name: str, rosters: Mapping[str, Roster], merged: Mapping[str, str]) -> RosterEditor:
         """Return the editor of the roster with this name, which need not exist yet."""
         return cls(rosters.get(key(name), Roster(name)), merged)
 

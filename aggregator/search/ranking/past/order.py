@@ -3,7 +3,7 @@
 from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import islice
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from aggregator.index.base import MAX_BUCKETS, Index, ValueBucket
 from aggregator.index.query.nodes import Exact, Node, all_of, any_of, wanted_values
@@ -19,8 +19,6 @@ from aggregator.search.ranking.variety import SAME_PERSON_FACTOR, SECOND_SLOT_FA
 
 SAME_TOPIC_FACTOR = 0.7  # for each of the events just above that has the same happening
 COMPARED_TOPICS = 10  # that many events count as just above
-
-_Item = TypeVar("_Item")
 
 
 class PeriodRanking(NamedTuple):
@@ -110,9 +108,9 @@ def _discount_similar(event: PastEvent, chosen: Sequence[PastEvent]) -> float:
     return SAME_PERSON_FACTOR**same_person * SECOND_SLOT_FACTOR**same_thread * SAME_TOPIC_FACTOR**same_topic
 
 
-def _limit_to_half(items: Iterable[_Item], is_limited: Callable[[_Item], bool]) -> Iterator[_Item]:
+def _limit_to_half[T](items: Iterable[T], is_limited: Callable[[T], bool]) -> Iterator[T]:
     """Yield all items, but hold limited ones back while they outnumber the others, as long as others remain."""
-    waiting: deque[_Item] = deque()
+    waiting: deque[T] = deque()
     free_places = 1
     for item in items:
         if is_limited(item):
