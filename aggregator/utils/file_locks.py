@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from aggregator.errors import BadInput
+from aggregator.utils.folders import exists
 
 
 def open_lockable(path: Path) -> BinaryIO:
@@ -84,7 +85,7 @@ def lock_directory(directory: Path, *, exclusive: bool = False) -> Iterator[None
 
     Compaction holds it exclusively. So while a process shares it, no page moves to another file of the subfolder.
     """
-    if not directory.is_dir():
+    if not exists(directory):
         yield
         return
     operation = fcntl.LOCK_EX if exclusive else fcntl.LOCK_SH

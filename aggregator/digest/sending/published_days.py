@@ -15,6 +15,7 @@ from aggregator.digest.storage import DigestStore
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.utils.days import Clock
+from aggregator.utils.folders import exists
 from aggregator.utils.store.entries import StoreEntry, update_entry
 
 ENTRY = ("published-digests", "general")  # the kind and key in the key-value store
@@ -65,7 +66,7 @@ class PublishedDays:
         if any(log.get_state(day) == "delivered" for log in logs):
             return True
         age = self.clock.day("today") - day
-        is_stored = self.store.path(day).exists() or self.store.load_shared(day) is not None
+        is_stored = exists(self.store.path(day)) or self.store.load_shared(day) is not None
         if not is_stored and age < timedelta(days=memory.MAX_DAYS):  # sending it would have stored it
             return False
         if age <= timedelta(days=1):  # with recipients, its draft is still open

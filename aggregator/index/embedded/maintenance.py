@@ -16,6 +16,7 @@ from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance, problem_with_examples
 from aggregator.index.lost_stories import find_loss
 from aggregator.index.problem import IndexProblem
+from aggregator.utils.folders import is_file
 
 MAX_COMPARISONS = 3  # a difference must persist, because a concurrent write can cause a temporary one
 TEXT_SAMPLE_SIZE = 500  # stories whose words are compared; for the others, only the fetch time is
@@ -35,7 +36,7 @@ class EmbeddedMaintenance:
     """Raises BadInput if the folder has no index. Each `on_progress` callback gets short status messages."""
 
     def __init__(self, folder: Path) -> None:
-        if not (folder / DATABASE_FILE).is_file():
+        if not is_file(folder / DATABASE_FILE):
             raise BadInput(f"INDEX: there is no index in {folder}; run a crawl to create one")
         self._folder = folder
         self._file = folder / DATABASE_FILE

@@ -24,6 +24,7 @@ from aggregator.people.gazetteer.changes.location import fallback_directory
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.utils.files import flush_to_disk, make_folder, replace_file, report_write_errors
+from aggregator.utils.folders import is_file
 
 Targets = Mapping[Path, str]  # for each place that is restored, the name of its file in the backup
 
@@ -137,7 +138,7 @@ def _check_targets_are_free(manifest: Manifest, config: Config, begun: Targets) 
     """Raise BadInput if the project has data of its own. begun: what an interrupted restore may have written."""
 
     def has_own_data(paths: Iterable[Path]) -> bool:
-        return any(path.is_file() and not _is_restored(path, begun, manifest) for path in paths)
+        return any(is_file(path) and not _is_restored(path, begun, manifest) for path in paths)
 
     if manifest.index == "embedded":
         database = _database_target(config)

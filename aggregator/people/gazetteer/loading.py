@@ -19,6 +19,7 @@ from aggregator.people.gazetteer.gazetteer import Gazetteer, by_id
 from aggregator.people.gazetteer.precedence import with_corrections
 from aggregator.people.gazetteer.rows import Rows
 from aggregator.people.spelling.fold import key
+from aggregator.utils.folders import exists
 
 log = logging.getLogger(__name__)
 DATA = Path(__file__).parent.parent / "data"
@@ -63,18 +64,18 @@ def load_for_check(people_file: Path | None) -> tuple[tuple[str, ...], Gazetteer
 def file_signature(people_file: Path | None = None) -> Hashable:
     """A value that changes when the people file or the journal does."""
     paths = () if people_file is None else (people_file, record.journal_path(people_file))
-    stats = (path.stat() for path in paths if path.exists())
+    stats = (path.stat() for path in paths if exists(path))
     return DATA, *((stat.st_mtime_ns, stat.st_size) for stat in stats)
 
 
 def has_user_data(people_file: Path) -> bool:
     """Whether a journal exists or the people file defines anything. Raises BadGazetteer."""
-    return record.journal_path(people_file).exists() or has_own_tables(people_file)
+    return exists(record.journal_path(people_file)) or has_own_tables(people_file)
 
 
 def has_own_tables(people_file: Path) -> bool:
     """Whether the people file defines anything. Raises BadGazetteer."""
-    return people_file.exists() and people_toml.has_tables(people_file)
+    return exists(people_file) and people_toml.has_tables(people_file)
 
 
 def apply_journal(draft: GazetteerDraft, entries: Iterable[JournalEntry]) -> tuple[str, ...]:

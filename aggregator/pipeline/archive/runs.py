@@ -23,6 +23,7 @@ from aggregator.pipeline.archive.record_format import (
 )
 from aggregator.utils.file_locks import is_locked, lock_directory
 from aggregator.utils.files import flush_to_disk, make_folder, move_durably
+from aggregator.utils.folders import is_file, list_folder
 
 INCOMING, DONE, QUARANTINE = "incoming", "done", "quarantine"  # the subfolders of ARCHIVE_DIR
 RUN_NAME_FORMAT = "%Y%m%dT%H%M%SZ"  # the start of an archive file's name
@@ -132,10 +133,10 @@ def is_packed(path: Path) -> bool:
 
 
 def list_files(folder: Path, *parts: str) -> tuple[Path, ...]:
-    """The files in these subfolders of the archive, the oldest first."""
-    patterns = ("*.warc.gz", f"*{packed.SUFFIX}")
-    paths = (path for part in parts for pattern in patterns for path in (folder / part).glob(pattern))
-    return tuple(sorted((path for path in paths if path.is_file()), key=lambda path: path.name))
+    """The files in these subfolders of the archive, the oldest first. Raises OSError."""
+    paths = (path for part in parts for path in list_folder(folder / part))
+    files = (path for path in paths if path.name.endswith((".warc.gz", packed.SUFFIX)) and is_file(path))
+    return tuple(sorted(files, key=lambda path: path.name))
 
 
 def unfinished_files(folder: Path) -> tuple[Path, ...]:

@@ -10,6 +10,7 @@ import shutil
 from pathlib import Path
 
 from aggregator.utils.files import replace_file, save
+from aggregator.utils.folders import exists, list_folder
 
 log = logging.getLogger(__name__)
 
@@ -32,16 +33,16 @@ def move_if_read_only(people_file: Path) -> None:
     if journal.parent == target or os.access(journal.parent, os.W_OK):
         return
     imports = target / journal.with_suffix(".imports").name
-    for path in journal.with_suffix(".imports").glob("*"):
+    for path in list_folder(journal.with_suffix(".imports")):
         with replace_file(imports / path.name) as temporary:
             shutil.copyfile(path, temporary)
-    save(target / journal.name, journal.read_bytes() if journal.exists() else b"")  # last: it makes the copy count
+    save(target / journal.name, journal.read_bytes() if exists(journal) else b"")  # last: it makes the copy count
     log.info("%s is read-only, so the journal of people continues in %s", journal.parent, target)
 
 
 def find_ignored_changes(people_file: Path) -> tuple[str, ...]:
     """A message if the journal in settings/ has changed since it was copied, as by a `git pull`."""
     original, current = people_file.with_suffix(".jsonl"), locate(people_file, ".jsonl")
-    if original == current or not original.exists() or current.read_bytes().startswith(original.read_bytes()):
+    if original == current or not exists(original) or current.read_bytes().startswith(original.read_bytes()):
         return ()
     return (f"{original} has entries that {current} lacks, and only that one is used. Merge them, and copy it back",)
