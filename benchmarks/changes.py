@@ -19,6 +19,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from rapidfuzz.distance import Prefix
+
 from aggregator import demo
 from aggregator.cli import exit_status
 from aggregator.config.environment import PREFIX
@@ -336,8 +338,7 @@ def describe_change(old: Sequence[str] | None, new: Sequence[str] | None) -> lis
         before, after = next(pair for pair in zip(old, new, strict=True) if pair[0] != pair[1])
         return [f"another order: {after[:SHOWN_CHARS]}", f"now precedes:  {before[:SHOWN_CHARS]}"]
     if lost and gained:  # a long paragraph may differ only at its end
-        common_start = os.path.commonprefix([lost[0], gained[0]])  # noqa: RUF071 - these are texts, and not paths
-        start = len(common_start) - CONTEXT_CHARS
+        start = Prefix.similarity(lost[0], gained[0]) - CONTEXT_CHARS
         if start > CONTEXT_CHARS:
             lost[0], gained[0] = f"…{lost[0][start:]}", f"…{gained[0][start:]}"
     lines = []
