@@ -30,12 +30,19 @@ def list_folder(folder: Path) -> list[Path]:
 
 
 def find_closed_folders(top: Path) -> list[Path]:
-    """Return the folders in a tree that this user may not list or enter."""
-    errors: list[OSError] = []
-    listed = [folder for folder, _, _ in top.walk(on_error=errors.append)]
-    closed = {folder for folder in listed if not os.access(folder, os.X_OK)}
-    closed.update(Path(error.filename) for error in errors if isinstance(error, PermissionError))
-    return sorted(folder for folder in closed if folder.name != _RECOVERY_FOLDER)
+    """Return the folders in a tree that this user may not list or enter, and the links that lead into such a folder."""
+    paths = [top]
+    for folder, subfolders, names in top.walk():
+        paths += [folder / name for name in subfolders]
+        paths += filter(Path.is_symlink, (folder / name for name in names))
+    return sorted(path for path in paths if path.name != _RECOVERY_FOLDER and _is_closed(path))
+
+
+def _is_closed(path: Path) -> bool:
+    try:
+        return stat.S_ISDIR(_read_mode(path)) and not os.access(path, os.R_OK | os.X_OK)
+    except OSError as error:
+        return isinstance(error, PermissionError)
 
 
 def _read_mode(path: Path) -> int:

@@ -116,19 +116,7 @@ class BackupSources:
         return any(os.path.exists(path / mark) for mark in SKIPPED_FOLDER_MARKS) or _is_backup(path)
 
     def _walk_archive(self) -> NamedFiles:
-        folder = self._config.archive_dir
-        for part in (INCOMING, QUARANTINE, DONE):
-            try:
-                os.listdir(folder / part)  # the archive's own functions take an unreadable folder for an empty one
-            except FileNotFoundError:
-                continue
-            except OSError as error:
-                self.add_unreadable(folder / part, error)
-        if folder / DONE in self.missing:  # so it can't be locked either
-            paths = iter(runs.unlocked_files(folder, INCOMING) + runs.unlocked_files(folder, QUARANTINE))
-        else:
-            paths = runs.walk_files(folder)
-        for path in paths:
+        for path in runs.walk_files(self._config.archive_dir, self.add_unreadable):
             yield f"archive/{path.parent.name}/{path.name}", path
 
 

@@ -166,7 +166,11 @@ def _archive_metrics(folder: Path) -> Iterator[Metric]:
     files = _gauge("archive_files", "Archive files. Those in incoming are not indexed yet.", "part")
     size = _gauge("archive_bytes", "Size of the archive.", "part")
     for part in (INCOMING, DONE, QUARANTINE):
-        sizes = list(_file_sizes(runs.list_files(folder, part)))
+        try:
+            sizes = list(_file_sizes(runs.list_files(folder, part)))
+        except OSError as error:
+            log.warning("could not read metrics from the archive: %s", error)
+            continue
         files.add_metric([part], len(sizes))
         size.add_metric([part], sum(sizes))
     yield from (files, size)

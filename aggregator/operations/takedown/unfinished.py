@@ -2,7 +2,8 @@
 
 A takedown is stored as unfinished before it deletes anything, and holds a lease while it runs. That of a site also has
 a record of its stories until the alerts and digests are clean. The stories leave the index first, so without this
-record, a second try would not know what to look for.
+record, a second try would not know what to look for. Pictures that could not be deleted get such a record too, with
+their URLs as the ids.
 """
 
 import shlex

@@ -1,10 +1,11 @@
 """Reads and writes the WARC file of each run. It stays in `incoming/` until all its pages are indexed."""
 
 import fcntl
+import os
 import secrets
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -149,12 +150,22 @@ def unlocked_files(folder: Path, part: str) -> tuple[Path, ...]:
     return tuple(path for path in list_files(folder, part) if not is_locked(path))
 
 
-def walk_files(folder: Path) -> Iterator[Path]:
-    """Every file that no crawl is writing. Compaction waits until the iteration has ended, so no page is missed."""
-    with lock_directory(folder / DONE):
-        for part in (INCOMING, QUARANTINE):  # first, because their files move to `done/`
-            yield from unlocked_files(folder, part)
-        yield from list_files(folder, DONE)
+def walk_files(folder: Path, on_error: Callable[[Path, OSError], None] | None = None) -> Iterator[Path]:
+    """Every file that no crawl is writing. Compaction waits until the iteration has ended, so no page is missed.
+
+    on_error: is called for each subfolder that cannot be read. The others are still walked. By default, it raises.
+    """
+    can_be_locked = os.access(folder / DONE, os.R_OK)
+    with lock_directory(folder / DONE) if can_be_locked else nullcontext():
+        for part in (INCOMING, QUARANTINE, DONE):  # in this order, because files move to `done/`
+            try:
+                paths = list_files(folder, part)
+            except OSError as error:
+                if on_error is None:
+                    raise
+                on_error(folder / part, error)
+                continue
+            yield from [path for path in paths if part == DONE or not is_locked(path)]
 
 
 def find_runs(folder: Path, runs: tuple[str, ...]) -> tuple[Path, ...]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 from urllib.request import urlopen
 
 import pytest
@@ -98,3 +99,10 @@ def test_metrics_are_served_on_their_own_port(exporter: MetricsExporter) -> None
             serve_metrics(exporter, "127.0.0.1", port)
     finally:
         close()
+
+
+def test_a_closed_archive_costs_only_its_own_metrics(exporter, monkeypatch):
+    monkeypatch.setattr("aggregator.pipeline.archive.runs.list_files", Mock(side_effect=PermissionError))
+    names = {key[0] for key in parse_metrics(exporter.text())}
+    assert "aggregator_index_up" in names
+    assert "aggregator_archive_files" not in names

@@ -8,6 +8,7 @@ import pytest
 
 from aggregator.crawl.discovery.feeds import parse_feed
 from aggregator.drops import MovedAfterTakedown, TakedownRequested
+from aggregator.errors import BadInput
 from aggregator.fetch.pictures import open_picture_cache
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown, TakedownCache, lift_takedown, load_takedowns
@@ -142,6 +143,21 @@ def test_only_the_cached_picture_of_the_target_is_deleted(config, index, is_site
         path.write_bytes(b"GIF8")
     take_down(config, index, Takedown(story.site if is_site else story.canonical_url, is_site, day(0), "ada"))
     assert [path.exists() for path in paths] == [False, True]
+
+
+def test_a_picture_that_is_left_is_deleted_by_a_repeat_after_its_story_is_gone(config, index):
+    story = make_post(image="https://news.example/quill.jpg")
+    index.put([story])
+    path = open_picture_cache(config)._cache_path(story.image)
+    path.mkdir(parents=True)  # even root can't unlink a folder
+    for _ in range(2):
+        with pytest.raises(BadInput, match="a cached picture of the story is left"):
+            forget(config, index, story)
+    path.rmdir()
+    path.write_bytes(b"GIF8")
+    forget(config, index, story)
+    assert not path.exists()
+    assert not index.list_entries("unfinished-takedown")
 
 
 def test_a_takedown_has_found_nothing_until_a_try_finds_the_story(config, index):

@@ -22,9 +22,10 @@ def fallback_directory(people_file: Path) -> Path:
 
 
 def locate(people_file: Path, suffix: str) -> Path:
-    """The path of the journal (".jsonl"), or of something that belongs beside it."""
+    """The path of the journal (".jsonl"), or of something that belongs beside it. Raises OSError."""
     fallback = fallback_directory(people_file) / people_file.name
-    return (fallback if os.path.exists(fallback.with_suffix(".jsonl")) else people_file).with_suffix(suffix)
+    has_moved = fallback.parent.is_dir() and exists(fallback.with_suffix(".jsonl"))
+    return (fallback if has_moved else people_file).with_suffix(suffix)
 
 
 def move_if_read_only(people_file: Path) -> None:
