@@ -37,6 +37,8 @@ def find_next_headline(root: html.HtmlElement, heading: html.HtmlElement | None)
     twins = _find_twins(root, heading)
     if not 0 < len(twins) <= MAX_TWINS or LIST_HEADLINE.search(heading.text_content()):
         return None
+    if _heads_own_section(twins[0], heading):
+        return None
     if 2 * sum(map(_may_head_item, twins)) > len(twins):  # one headline of several may begin with a number
         return None
     blocks = text_blocks(root)
@@ -57,6 +59,15 @@ def _find_twins(root: html.HtmlElement, heading: html.HtmlElement) -> list[html.
     later = dropwhile(lambda other: other is not heading, root.iter("h1"))
     alike = (other for other in later if other.get("class", "").split()[:1] == style)
     return [other for other in alike if other.text_content().split() not in ([], headline)]
+
+
+def _heads_own_section(twin: html.HtmlElement, heading: html.HtmlElement) -> bool:
+    """Return whether a later heading begins a <section> of the headline's <article>, as HTML marks a subheading."""
+    section = next(twin.iterancestors("section", "article"), None)
+    if section is None or section.tag != "section" or section in heading.iterancestors():
+        return False
+    article = next(heading.iterancestors("article"), None)
+    return article is not None and article is next(section.iterancestors("article"), None)
 
 
 def _may_head_item(heading: html.HtmlElement) -> bool:

@@ -83,3 +83,12 @@ def test_a_longer_next_story_does_not_replace_a_short_one():
     posts = make_post("post first", TITLE, PARAGRAPHS[:2]) + make_post("post loaded", next(iter(FURTHER)), FURTHER_TEXT)
     story = extract_story(f"<html lang='en'><title>{TITLE}</title><body>{posts}</body></html>")
     assert story.body.split("\n\n") == list(PARAGRAPHS[:2])
+
+
+@pytest.mark.parametrize(("box", "stays"), [("<section>{}</section>", True), ("<article>{}</article>", False)])
+def test_a_section_of_the_story_stays_even_if_it_has_a_new_topic(box, stays):
+    heading, texts = next(iter(FURTHER.items()))
+    part = box.format(f"<h1 class='title'>{heading}</h1><p>{'</p><p>'.join(texts)}</p>")
+    article = f"<article><h1 class='title'>{TITLE}</h1><section>{OWN}</section>{part}</article>"
+    story = extract_story(f"<html lang='en'><title>{TITLE}</title><body>{article}</body></html>")
+    assert (texts[-1] in story.body) is stays
