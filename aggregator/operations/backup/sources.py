@@ -102,8 +102,8 @@ class BackupSources:
         return False
 
     def _is_needed_to_run(self, path: Path) -> bool:
-        """Return whether a file or a folder is part of the project's code, without which no crawl may work."""
-        parts = (self._home / name for name in (*project.PARTS, "spiders"))
+        """Return whether a file or a folder is part of the project's code, which crawls or digests need."""
+        parts = (self._home / name for name in (*project.PARTS, "spiders", "templates"))
         return path.suffix == ".py" or any(map(path.is_relative_to, parts))
 
     def _is_skipped(self, path: Path) -> bool:

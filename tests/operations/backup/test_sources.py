@@ -143,7 +143,7 @@ def test_settings_behind_a_link_out_of_the_project_are_missed_by_both_commands(d
         desk.restore(backup)
 
 
-@pytest.mark.parametrize("name", ["settings/secrets.toml", "spiders/mine.py", "middlewares.py"])
+@pytest.mark.parametrize("name", ["settings/secrets.toml", "spiders/mine.py", "middlewares.py", "templates"])
 def test_code_behind_a_link_out_of_the_project_makes_the_backup_incomplete(desk: Desk, name: str) -> None:
     link = desk.home / name
     link.parent.mkdir(exist_ok=True)
