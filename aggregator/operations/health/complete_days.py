@@ -50,13 +50,17 @@ def check_day(
 
 def _check_site(site: str, day: date, clock: Clock, history: PollHistory, records: Iterable[PageRecord]) -> SiteDay:
     start, end = clock.span(day)
-    earliest = clock.now - LISTED_FOR
+    first_crawl = clock.now
+    oldest_date: datetime | None = None
     missing: Counter[str] = Counter()
     for record in records:
-        earliest = min(earliest, record.first_seen - LISTED_FOR, record.published or earliest)
+        first_crawl = min(first_crawl, record.first_seen)
+        if record.published:
+            oldest_date = min(oldest_date or record.published, record.published)
         if _may_be_from(record, start, end) and (reason := _why_missing(record)):
             missing[reason] += 1
 
+    earliest = min(first_crawl, oldest_date or first_crawl - LISTED_FOR)
     problems: list[DayProblem] = []
     if clock.now < end:
         problems.append("not over")

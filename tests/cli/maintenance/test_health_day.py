@@ -91,11 +91,11 @@ def test_a_day_that_no_crawl_can_have_seen_is_not_complete(
     assert run("health", "--day", day, "--format", "json").records[0]["problems"] == [problem]
 
 
+@pytest.mark.parametrize("first_crawl", [END + 2 * HOUR, END + DAY + HOUR])
 @pytest.mark.parametrize(("published", "problems"), [(END + HOUR, ["before first crawl"]), (NOON, [])])
 def test_a_first_crawl_reaches_no_further_back_than_its_oldest_story(
-    run: CliRunner, data_dir: Path, published: datetime, problems: list[str]
+    run: CliRunner, data_dir: Path, first_crawl: datetime, published: datetime, problems: list[str]
 ) -> None:
-    first_crawl = END + DAY + HOUR
     story = replace(LINK, first_seen=first_crawl, published=published, story="0123456789abcdef")
     store(data_dir, replace(CRAWLED, all_worked=first_crawl), story, feed=replace(FEED, first_seen=first_crawl))
     assert run(*ASK, "--format", "json").records[0]["problems"] == problems
