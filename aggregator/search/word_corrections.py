@@ -32,8 +32,13 @@ def find_word_corrections(
     for word in dict.fromkeys(_list_plain_words(query)):
         if key(word) in in_names or not _may_be_misspelt(word, gazetteer) or is_indexed(word):
             continue
-        if meant := _find_meant_word(index, word):
-            corrections[word] = meant.capitalize() if word.istitle() else meant
+        meant = _find_meant_word(index, word)
+        if not meant:
+            continue
+        if not word.istitle():
+            corrections[word] = meant
+        elif not _is_known(meant, gazetteer):  # "Ringo" is a name that no story has, and not a misspelt "ring"
+            corrections[word] = meant.capitalize()
     return corrections
 
 
@@ -56,12 +61,15 @@ def _list_plain_words(query: Node) -> Iterator[str]:
 
 def _may_be_misspelt(word: str, gazetteer: Gazetteer) -> bool:
     """A real word or name that no story has is no mistake: "charged" must not count the stories with "changed"."""
-    if not word.isalpha() or not allowed_edits(word):
-        return False
+    return word.isalpha() and allowed_edits(word) > 0 and not _is_known(word, gazetteer)
+
+
+def _is_known(word: str, gazetteer: Gazetteer) -> bool:
+    """Return whether a word is in a dictionary, or is a first name or a listed person's surname."""
     folded = key(word)
     if folded in load_dictionary() or is_ordinary(folded):
-        return False
-    return not is_given_name(folded) and folded not in get_meanings(gazetteer).surnames
+        return True
+    return is_given_name(folded) or folded in get_meanings(gazetteer).surnames
 
 
 def _find_meant_word(index: Index, word: str) -> str:

@@ -101,8 +101,8 @@ def test_a_stored_search_is_not_corrected(client):
     assert client.get("/feeds/search.json?q=lighthuose").json()["items"] == []
 
 
-@pytest.mark.parametrize("words", ["charged", "%22lighthuose%22", "zzyzxq"])
-def test_a_real_word_a_quoted_one_and_one_like_no_other_count_nothing(client, words):
+@pytest.mark.parametrize("words", ["charged", "%22lighthuose%22", "Lighthousy", "zzyzxq"])
+def test_a_real_word_a_quoted_one_a_name_and_one_like_no_other_count_nothing(client, words):
     page = get_page(client, f"/search?q={words}")
     assert read_count(page) == "0 stories"
     assert "instead of" not in read_notes(page)
