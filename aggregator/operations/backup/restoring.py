@@ -13,11 +13,13 @@ from pathlib import Path
 
 from aggregator.config import Config, project
 from aggregator.config.permissions import PRIVATE_FOLDER_MODE
+from aggregator.crawl.specs.project_sites import list_site_domains
 from aggregator.digest.storage import FOLDER
 from aggregator.errors import BadInput
 from aggregator.index import open_configured_index
 from aggregator.index.open import make_var_folder, without_credentials
 from aggregator.operations.backup.creating import PARTIAL_SUFFIX, list_backups
+from aggregator.operations.backup.kept_stories import SavedEntries, apply_saved_decisions
 from aggregator.operations.backup.manifest import DATABASE_PATH, KEY_VALUES_PATH, MANIFEST_NAME, Manifest
 from aggregator.operations.backup.server_index import PROCESS_KINDS, Progress, RestoredStories, restore_index
 from aggregator.people.gazetteer.changes.location import fallback_directory
@@ -87,7 +89,7 @@ def restore(
 
     Raises BadInput if one of them exists, unless it has only what an interrupted restore of this backup has left. The
     user's people files may exist, and are left as they are. The index comes last, so an interrupted restore never
-    looks complete. A server that has stories keeps them.
+    looks complete. A server that has stories keeps them, unless the backup has their takedown.
 
     Returns what came of the stories of a server's backup, or None if none were to be restored.
     """
@@ -111,7 +113,8 @@ def restore(
     elif manifest.index == "elasticsearch":
         with closing(open_configured_index(config)) as index:
             name = f"backup {manifest.made.isoformat()}"
-            stories = restore_index(folder / DATABASE_PATH, name, index, config.archive_dir / WORK_FOLDER, progress)
+            work_dir = config.archive_dir / WORK_FOLDER
+            stories = restore_index(folder / DATABASE_PATH, name, index, work_dir, progress, list_site_domains(config))
     with report_write_errors(unfinished_mark):
         unfinished_mark.unlink(missing_ok=True)
         flush_to_disk(config.archive_dir)
@@ -178,8 +181,9 @@ def _database_target(config: Config) -> Path:
     return Path(folder) / Path(DATABASE_PATH).name
 
 
-def _restore_key_values(values_by_kind: dict[str, dict[str, dict[str, object]]], config: Config) -> None:
+def _restore_key_values(values_by_kind: SavedEntries, config: Config) -> None:
     with closing(open_configured_index(config)) as index:
+        apply_saved_decisions(index, values_by_kind, list_site_domains(config))
         for kind, values in values_by_kind.items():
             for key, value in values.items():
                 index.put_entry(kind, key, value, None)  # does not overwrite an existing entry

@@ -1,7 +1,7 @@
 """Copies the index of a server into a backup while crawls write to it, and back into an index without stories."""
 
 import shutil
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,6 +14,7 @@ from aggregator.index.embedded.snapshot_file import SnapshotFile
 from aggregator.index.lost_stories import clear_loss, find_loss
 from aggregator.index.takedowns import TakedownCache, load_takedowns
 from aggregator.model import PageRecord, Story
+from aggregator.operations.backup.kept_stories import DECISION_KINDS, apply_saved_decisions
 from aggregator.utils.files import report_write_errors
 from aggregator.utils.store import lease
 
@@ -55,14 +56,17 @@ def save_index(index: "ElasticIndex", file: Path, progress: Progress) -> tuple[s
     return steps.list_errors()
 
 
-def restore_index(file: Path, name: str, index: Index, work_dir: Path, progress: Progress) -> RestoredStories | None:
-    """Fill an index that has no stories, or finish doing so. If it has some, only add entries, and return None.
+def restore_index(
+    file: Path, name: str, index: Index, work_dir: Path, progress: Progress, project_sites: Collection[str] = ()
+) -> RestoredStories | None:
+    """Fill an index that has no stories, or finish doing so. If it has some, add and apply entries, and return None.
 
     The index may still have its key-value store, which is newer than the backup. So its entries stay, and its takedowns
     and corrections apply. Raises BadInput, IndexUnavailable.
 
     name: identifies the backup when a restore is resumed.
     work_dir: is created for a copy of the file, and then deleted. The backup must not change, and may be read-only.
+    project_sites: see `find_target`.
     """
     shutil.rmtree(work_dir, ignore_errors=True)
     try:
@@ -70,15 +74,20 @@ def restore_index(file: Path, name: str, index: Index, work_dir: Path, progress:
             work_dir.mkdir(mode=0o700)
             shutil.copyfile(file, work_dir / file.name)
         with closing(SnapshotFile(work_dir / file.name)) as snapshot:
-            return _fill_index(snapshot, name, index, progress)
+            return _fill_index(snapshot, name, index, progress, project_sites)
     finally:
         shutil.rmtree(work_dir, ignore_errors=True)
 
 
-def _fill_index(snapshot: SnapshotFile, name: str, index: Index, progress: Progress) -> RestoredStories | None:
+def _fill_index(
+    snapshot: SnapshotFile, name: str, index: Index, progress: Progress, project_sites: Collection[str]
+) -> RestoredStories | None:
     marker = index.get_entry(UNFINISHED_COPY, name)
     if marker is None and not index.counts().stories:
         marker = index.put_entry(UNFINISHED_COPY, name, {}, None)
+    if marker is None:
+        saved = {kind: {entry.key: entry.value for entry in snapshot.list_entries(kind)} for kind in DECISION_KINDS}
+        apply_saved_decisions(index, saved, project_sites)
     steps = CopySteps(snapshot, index, progress)
     steps.copy_entries(overwrite=False, skipped_kinds=TRANSIENT_KINDS)
     if marker is None:

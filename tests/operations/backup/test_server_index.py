@@ -13,13 +13,16 @@ import pytest
 from aggregator.config import Config, project
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, copying, open_index
+from aggregator.index.corrections import add_correction
 from aggregator.index.elastic.stories import ElasticStories
 from aggregator.index.embedded.snapshot_file import SnapshotFile
 from aggregator.index.lost_stories import find_loss
 from aggregator.index.query.visibility import ALL_STORED
+from aggregator.index.takedowns import KIND as TAKEDOWN_KIND
 from aggregator.index.takedowns import Takedown, save_takedown
-from aggregator.model import PageRecord, Story
+from aggregator.model import Correction, PageRecord, Story, to_dict
 from aggregator.operations.backup import BackupResult, RestoredStories, create_backup, restore, verify_backup
+from aggregator.operations.backup.kept_stories import apply_saved_decisions
 from aggregator.operations.backup.server_index import restore_index
 from tests.support.backends import clear_server_index, put_and_group, request_json, temporary_server_index
 from tests.support.backups import NOW, make_config_in
@@ -178,6 +181,40 @@ def test_a_server_that_has_stories_keeps_them_and_gets_only_the_entries(
     assert restore_to(address, backup, tmp_path / "new") is None
     assert [story.id for story in list_stories(server)] == [stays.id]
     assert server.get_entry("watch", "mara")
+
+
+@on_server
+@pytest.mark.parametrize("with_stories", [True, False])
+def test_takedowns_and_corrections_reach_the_stories_that_were_crawled_again_before_the_restore(
+    server: Index, address: str, config: Config, tmp_path: Path, with_stories: bool
+) -> None:
+    stories = stays, hidden, gone, lifted = make_stories("ferry", "jury", "album", "prize")
+    put_and_group(server, [stays, hidden])
+    add_correction(server, hidden.id, Correction("1", "hide"))
+    save_takedown(server, Takedown(gone.canonical_url, False, NOW, "ada"))
+    save_takedown(server, Takedown(lifted.canonical_url, False, NOW, "ada", lifted=NOW))
+    backup = create_backup(server, config, tmp_path / "backups", NOW, with_stories=with_stories)
+    clear_server_index(address)
+    put_and_group(server, stories)
+
+    restore_to(address, backup, tmp_path / "new")
+    is_hidden = {story.id: story.is_hidden for story in list_stories(server)}
+    assert is_hidden == {stays.id: False, hidden.id: True, lifted.id: False}
+
+
+def test_a_restore_deletes_only_what_a_takedown_covers_that_the_index_has_lost(tmp_path: Path, rng: Random) -> None:
+    stories = make_stories(*(f"story{number}" for number in range(12)))
+    stories = [replace(story, site=rng.choice(["tattle", "glint", "pier"])) for story in stories]
+    taken_down = rng.sample(stories, 3)
+    takedowns = [Takedown(story.canonical_url, False, NOW, "ada") for story in taken_down]
+    takedowns += [Takedown(site, True, NOW, "ada") for site in ("glint", "pier")]
+    saved = {TAKEDOWN_KIND: {takedown.key: to_dict(takedown) for takedown in takedowns}}
+    with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
+        put_and_group(index, stories)
+        save_takedown(index, Takedown("pier", True, NOW, "ada", lifted=NOW))
+        apply_saved_decisions(index, saved, ())
+        left = {story.id for story in list_stories(index)}
+    assert left == {story.id for story in stories if story.site != "glint" and story not in taken_down}
 
 
 def test_a_restore_leaves_out_exactly_the_stories_that_were_taken_down_since(tmp_path: Path, rng: Random) -> None:

@@ -1,0 +1,48 @@
+"""Applies the takedowns and corrections of a backup to the stories that a server already has.
+
+If a crawl runs after the server has lost its index, it stores stories again that were taken down or hidden.
+"""
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from aggregator.index import corrections, takedowns
+from aggregator.index.audit_log import announce_correction
+from aggregator.index.base import Index
+from aggregator.index.corrections import EditorDecisions
+from aggregator.index.takedowns import Takedown
+from aggregator.model import from_dict
+from aggregator.pipeline.takedowns.target import find_target, remove_from_index
+
+SavedEntries = Mapping[str, Mapping[str, Mapping[str, Any]]]  # the values of the key-value store, by kind and key
+
+DECISION_KINDS = (takedowns.KIND, corrections.KIND)
+
+
+def apply_saved_decisions(index: Index, saved: SavedEntries, project_sites: Collection[str]) -> None:
+    """Carry out the takedowns and corrections that the index has no entry for. Raises IndexUnavailable.
+
+    Call this before the entries are restored, so that an interrupted restore repeats it.
+    project_sites: see `find_target`.
+    """
+    if not index.counts().stories:
+        return
+    for value in _find_lacking(index, saved, takedowns.KIND).values():
+        takedown = from_dict(Takedown, value)
+        if not takedown.lifted:
+            remove_from_index(index, find_target(index, takedown, project_sites=project_sites))
+    for story_id, value in _find_lacking(index, saved, corrections.KIND).items():
+        _correct(index, story_id, from_dict(EditorDecisions, value))
+    index.refresh()
+    announce_correction(index)
+
+
+def _find_lacking(index: Index, saved: SavedEntries, kind: str) -> dict[str, Mapping[str, Any]]:
+    known_keys = {entry.key for entry in index.list_entries(kind)}
+    return {key: value for key, value in saved.get(kind, {}).items() if key not in known_keys}
+
+
+def _correct(index: Index, story_id: str, decisions: EditorDecisions) -> None:
+    index.correct([story_id], lambda story: story.corrections or decisions.corrections)
+    if decisions.event:
+        index.regroup({story_id: decisions.event}, decisions.placed_by)
