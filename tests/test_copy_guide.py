@@ -96,3 +96,13 @@ def test_no_day_is_marked_if_the_export_fails(load, capsys):
     assert load(YESTERDAY) == 1
     assert select("SELECT day FROM complete_days") == []
     assert "is damaged" in capsys.readouterr().err
+
+
+def test_a_deleted_story_leaves_no_text_in_the_file(load):
+    assert load() == 0
+    assert b"The boat" in Path("copy.sqlite").read_bytes()
+    with closing(open_index("embedded:index")) as index:
+        index.delete(["boat"])
+        index.refresh()
+    assert load() == 0
+    assert b"The boat" not in Path("copy.sqlite").read_bytes()
