@@ -88,8 +88,12 @@ def restore_backup(
     with spinner("copying") as progress:
         stories = backups.restore(path, manifest, Config.load(), progress)
     print_message(f"restored; check it with `aggregator doctor`. {_describe_index(manifest, stories)}")
+    print_message("if a later archive has survived, add its files to ARCHIVE_DIR, and run `aggregator replay --all`")
     print_message("before you start the scheduler, repeat the takedowns and corrections made since the backup")
-    print_message("then run `aggregator crawl` and `aggregator watch skip`, so that nothing is sent twice")
+    print_message(
+        "then run `aggregator crawl` and `aggregator watch skip --until TIME`, with the time at which the lost index "
+        "stopped working, so that nothing is sent twice"
+    )
     if stories and stories.errors:
         for error in stories.errors:
             print_message(error)
