@@ -66,6 +66,8 @@ def _heads_own_section(twin: html.HtmlElement, heading: html.HtmlElement) -> boo
     section = next(twin.iterancestors("section", "article"), None)
     if section is None or section.tag != "section" or section in heading.iterancestors():
         return False
+    if len(section.findall(".//h1")) > 1:  # a box of several further stories
+        return False
     article = next(heading.iterancestors("article"), None)
     return article is not None and article is next(section.iterancestors("article"), None)
 

@@ -85,7 +85,14 @@ def test_a_longer_next_story_does_not_replace_a_short_one():
     assert story.body.split("\n\n") == list(PARAGRAPHS[:2])
 
 
-@pytest.mark.parametrize(("box", "stays"), [("<section>{}</section>", True), ("<article>{}</article>", False)])
+@pytest.mark.parametrize(
+    ("box", "stays"),
+    [
+        ("<section>{}</section>", True),
+        ("<article>{}</article>", False),
+        ("<section><div>{0}</div><div>{0}</div></section>", False),
+    ],
+)
 def test_a_section_of_the_story_stays_even_if_it_has_a_new_topic(box, stays):
     heading, texts = next(iter(FURTHER.items()))
     part = box.format(f"<h1 class='title'>{heading}</h1><p>{'</p><p>'.join(texts)}</p>")
