@@ -67,7 +67,7 @@ def restore_backup(
 
     In an empty directory, the project's own files are restored first. An existing project keeps its own, and its
     settings determine where the data goes. Existing data is never overwritten, and a server that has stories keeps
-    them. If a restore is interrupted, run the same command again.
+    them, unless the backup has their takedown. If a restore is interrupted, run the same command again.
 
     Examples:
 
@@ -88,6 +88,7 @@ def restore_backup(
     with spinner("copying") as progress:
         stories = backups.restore(path, manifest, Config.load(), progress)
     print_message(f"restored; check it with `aggregator doctor`. {_describe_index(manifest, stories)}")
+    print_message("if you have undone a takedown since the backup, run `aggregator forget --undo` again first")
     print_message("if a later archive has survived, add its files to ARCHIVE_DIR, and run `aggregator replay --all`")
     print_message("before you start the scheduler, repeat the takedowns and corrections made since the backup")
     print_message(

@@ -3,16 +3,23 @@
 If a crawl runs after the server has lost its index, it stores stories again that were taken down or hidden.
 """
 
+import logging
 from collections.abc import Collection, Mapping
 from typing import Any
 
 from aggregator.index import corrections, takedowns
 from aggregator.index.audit_log import announce_correction
 from aggregator.index.base import Index
+from aggregator.index.copying import batches
 from aggregator.index.corrections import EditorDecisions
+from aggregator.index.post_checksums import edition_checksums, post_checksums
+from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown
-from aggregator.model import from_dict
+from aggregator.model import Story, from_dict
 from aggregator.pipeline.takedowns.target import find_target, remove_from_index
+from aggregator.utils.counts import pluralize
+
+log = logging.getLogger(__name__)
 
 SavedEntries = Mapping[str, Mapping[str, Mapping[str, Any]]]  # the values of the key-value store, by kind and key
 
@@ -27,10 +34,10 @@ def apply_saved_decisions(index: Index, saved: SavedEntries, project_sites: Coll
     """
     if not index.counts().stories:
         return
-    for value in _find_lacking(index, saved, takedowns.KIND).values():
-        takedown = from_dict(Takedown, value)
-        if not takedown.lifted:
-            remove_from_index(index, find_target(index, takedown, project_sites=project_sites))
+    lost = [from_dict(Takedown, value) for value in _find_lacking(index, saved, takedowns.KIND).values()]
+    if count := _take_down(index, [takedown for takedown in lost if not takedown.lifted], project_sites):
+        stories = pluralize(count, "story", "stories")
+        log.warning("the backup's takedowns have deleted %s from the index; see `aggregator forget --list`", stories)
     for story_id, value in _find_lacking(index, saved, corrections.KIND).items():
         _correct(index, story_id, from_dict(EditorDecisions, value))
     index.refresh()
@@ -40,6 +47,24 @@ def apply_saved_decisions(index: Index, saved: SavedEntries, project_sites: Coll
 def _find_lacking(index: Index, saved: SavedEntries, kind: str) -> dict[str, Mapping[str, Any]]:
     known_keys = {entry.key for entry in index.list_entries(kind)}
     return {key: value for key, value in saved.get(kind, {}).items() if key not in known_keys}
+
+
+def _take_down(index: Index, in_force: Collection[Takedown], project_sites: Collection[str]) -> int:
+    """Delete the stories of these takedowns, also at new URLs, and return their number."""
+    count = 0
+    for takedown in in_force:
+        target = find_target(index, takedown, project_sites=project_sites)
+        remove_from_index(index, target)
+        count += len(target.stories)
+    checksums = {checksum for takedown in in_force for checksum in takedown.checksums}
+    if checksums:
+        moved_ids = [story.id for story in index.scan(ALL_STORED) if _has_any(story, checksums)]
+        count += sum(map(index.delete, batches(moved_ids)))
+    return count
+
+
+def _has_any(story: Story, checksums: set[str]) -> bool:
+    return not checksums.isdisjoint((*post_checksums(story), *edition_checksums(story)))
 
 
 def _correct(index: Index, story_id: str, decisions: EditorDecisions) -> None:

@@ -17,6 +17,7 @@ from aggregator.index.corrections import add_correction
 from aggregator.index.elastic.stories import ElasticStories
 from aggregator.index.embedded.snapshot_file import SnapshotFile
 from aggregator.index.lost_stories import find_loss
+from aggregator.index.post_checksums import post_checksums
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import KIND as TAKEDOWN_KIND
 from aggregator.index.takedowns import Takedown, save_takedown
@@ -27,6 +28,7 @@ from aggregator.operations.backup.server_index import restore_index
 from tests.support.backends import clear_server_index, put_and_group, request_json, temporary_server_index
 from tests.support.backups import NOW, make_config_in
 from tests.support.cli import run_in_subprocess
+from tests.support.durations import DAY
 from tests.support.newsroom import make_full_story
 from tests.support.stories import unique_body
 from tests.support.waiting import WAIT_LIMIT_S
@@ -215,6 +217,19 @@ def test_a_restore_deletes_only_what_a_takedown_covers_that_the_index_has_lost(t
         apply_saved_decisions(index, saved, ())
         left = {story.id for story in list_stories(index)}
     assert left == {story.id for story in stories if story.site != "glint" and story not in taken_down}
+
+
+def test_a_restore_deletes_a_taken_down_story_at_its_new_url_and_says_so(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    stays, moved = make_stories("ferry", "jury")
+    checksums = tuple(post_checksums(moved))
+    takedown = Takedown("https://tattle.example/old/jury", False, moved.fetched - DAY, "ada", checksums=checksums)
+    with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
+        put_and_group(index, [stays, moved])
+        apply_saved_decisions(index, {TAKEDOWN_KIND: {takedown.key: to_dict(takedown)}}, ())
+        assert [story.id for story in list_stories(index)] == [stays.id]
+    assert "have deleted 1 story" in caplog.text
 
 
 def test_a_restore_leaves_out_exactly_the_stories_that_were_taken_down_since(tmp_path: Path, rng: Random) -> None:
