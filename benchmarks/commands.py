@@ -33,7 +33,7 @@ SHORT_COMMANDS = (
 )
 COMMANDS = (*SHORT_COMMANDS, "export --out /dev/null", "backup {}", "index rebuild")
 REPEATS = 3  # of a short command; the fastest counts, because the first may have to fill a cache
-RUNNER_SCRIPT = """
+_SET_CLOCK = """
 import os, resource, sys
 sys.modules["pytest"] = None  # time_machine would import it, which takes a third of the time of a short command
 import time_machine
@@ -41,6 +41,8 @@ from datetime import datetime
 from aggregator.cli import main
 time_machine.travel(datetime.fromisoformat(sys.argv[1])).start()
 sys.argv = ["aggregator", *sys.argv[2:]]
+"""
+_MEASURED_CALL = """
 try:
     main()
 finally:
@@ -48,6 +50,8 @@ finally:
     from benchmarks.resources import read_own_peak_bytes
     os.write(2, f"{usage.ru_utime + usage.ru_stime} {read_own_peak_bytes() >> 20}".encode())
 """
+RUNNER_SCRIPT = _SET_CLOCK + "main()"
+MEASURING_SCRIPT = _SET_CLOCK + _MEASURED_CALL  # it imports from benchmarks/, so it runs only in the checkout
 
 
 def measure_command(results: Results, command: str, folder: Path, scratch: Path, count: int) -> None:
@@ -55,7 +59,7 @@ def measure_command(results: Results, command: str, folder: Path, scratch: Path,
     now = time_of(count)
     locations = {"INDEX": f"embedded:{folder}", "ARCHIVE_DIR": scratch / "archive", "DIGEST_DIR": scratch / "digests"}
     environment = {**os.environ, **{f"AGGREGATOR_{name}": str(value) for name, value in locations.items()}}
-    arguments = [sys.executable, "-c", RUNNER_SCRIPT, now.isoformat(), *command.format(scratch / "backups").split()]
+    arguments = [sys.executable, "-c", MEASURING_SCRIPT, now.isoformat(), *command.format(scratch / "backups").split()]
     repeats = REPEATS if command in SHORT_COMMANDS else 1
     seconds, megabytes = min(_run_once(command, arguments, environment) for _ in range(repeats))
     name = command.partition(" -")[0].partition(" {")[0].replace(" ", "_")
