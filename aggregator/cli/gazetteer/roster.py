@@ -24,7 +24,7 @@ from aggregator.people.gazetteer.rosters import (
 )
 from aggregator.utils.counts import pluralize
 from aggregator.utils.printable import sanitize
-from aggregator.watch.report.subjects import find_named_group
+lazy from aggregator.watch.report.subjects import find_named_group  # it loads all of watch/, which few commands need
 
 
 def roster_command(
