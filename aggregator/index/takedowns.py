@@ -19,6 +19,7 @@ MAX_URLS = 12  # of one story; an entry holds 64 KB, and a URL has up to 4,096 c
 MAX_FETCHES = 200
 MAX_IDS = 50
 MAX_CHECKSUMS = 60
+MAX_SOURCES = 1000  # of one site
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +59,8 @@ class Takedown:
     lifted, lifted_by, lifted_why: the same for undoing it. `lifted` is None while the takedown is in force.
     is_unfinished: no try has removed everything yet. Earlier releases didn't record this.
     has_found_nothing: no try has found anything under the URL, so the story may still be stored under another one.
+    sources: the `source_checksums` of a site's feeds, sitemaps and listings, which recognise it under a new name.
+    sibling_sites: the other sites that had these sources too, as for another section. They are still crawled.
     """
 
     what: str
@@ -73,6 +76,8 @@ class Takedown:
     checksums: tuple[str, ...] = field(default=(), kw_only=True)
     is_unfinished: bool = field(default=False, kw_only=True)
     has_found_nothing: bool = field(default=False, kw_only=True)
+    sources: tuple[str, ...] = field(default=(), kw_only=True)
+    sibling_sites: tuple[str, ...] = field(default=(), kw_only=True)
 
     @property
     def key(self) -> str:
@@ -85,6 +90,13 @@ class Takedown:
         if self.lifted:
             return frozenset()
         return frozenset({self.key, *map(story_id, self.also)})
+
+    def is_renamed_as(self, site: str, source_urls: Iterable[str]) -> bool:
+        """Whether a site of another name has all the sources of this one, or has no others."""
+        if self.lifted or not self.sources or site in (self.what, *self.sibling_sites):
+            return False
+        sources = set(source_checksums(source_urls))
+        return bool(sources) and (sources.issubset(self.sources) or sources.issuperset(self.sources))
 
     @classmethod
     def from_entry(cls, entry: StoreEntry) -> Self:
@@ -131,6 +143,10 @@ class TakedownCache:
         return site_key(site) in self._keys or any(
             story_id(spelling) in self._keys for url in urls for spelling in url_spellings(url)
         )
+
+    def find_old_name(self, site: str, source_urls: Collection[str]) -> str:
+        """Return the other name under which the site with these feeds, sitemaps and listings was taken down, or ""."""
+        return next((takedown.what for takedown in self._takedowns if takedown.is_renamed_as(site, source_urls)), "")
 
     def has_page(self, page: Page) -> bool:
         """Whether a page was taken down, by its site or by its URL before or after redirects."""
@@ -208,8 +224,18 @@ def lift_takedown(index: Index, url_or_site: str, now: datetime, by: str, reason
     raise BadInput(f"{url_or_site} has not been taken down; `aggregator forget --list` lists all takedowns")
 
 
+def source_checksums(urls: Iterable[str]) -> tuple[str, ...]:
+    """Return a checksum of each URL, whatever its scheme and "www.". The URL of a private feed may have a key in it."""
+    checksums = {story_id(_without_prefix(url).rstrip("/")) for url in urls}
+    return tuple(sorted(checksums)[:MAX_SOURCES])
+
+
+def _without_prefix(url: str) -> str:
+    return url.partition("://")[2].removeprefix("www.")
+
+
 def url_spellings(url: str) -> set[str]:
-    rest = url.partition("://")[2].removeprefix("www.")
+    rest = _without_prefix(url)
     return {url, *(f"{scheme}://{www}{rest}" for scheme in ("http", "https") for www in ("", "www."))}
 
 

@@ -25,6 +25,7 @@ from aggregator.index.query.nodes import Exact
 from aggregator.index.query.visibility import including_hidden
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
 from aggregator.operations.takedown.forget import take_down
+from aggregator.operations.takedown.site_sources import with_sources
 from aggregator.operations.takedown.unfinished import (
     delete_unfinished,
     find_unfinished_try,
@@ -144,7 +145,8 @@ def _make_takedown(config: Config, index: Index, target: str, reason: str) -> Ta
         target = urls.canonical(urls.join_url("", target) or target)
     elif not _site_exists(config, index, target):
         raise BadInput(f"{target!r} is neither a site nor a URL; see `aggregator sites list`")
-    return Takedown(target, is_site, datetime.now(UTC), getpass.getuser(), sanitize(reason))
+    takedown = Takedown(target, is_site, datetime.now(UTC), getpass.getuser(), sanitize(reason))
+    return with_sources(config, index, takedown) if is_site else takedown
 
 
 def _site_exists(config: Config, index: Index, site: str) -> bool:

@@ -118,6 +118,8 @@ class TurnTaker:
     def _describe_obstacle(self) -> str:
         if self.takedowns.has(self._spider.name):
             return "the site was taken down; see `aggregator forget --list`"
+        if old_name := self.takedowns.find_old_name(self._spider.name, [source.url for source in self._spider.sources]):
+            return f"it has the sources of {old_name}, which was taken down; see `aggregator forget --list`"
         folders = self._run.config.archive_dir, self._run.config.embedded_dir
         for limits in ((MIN_FREE_BYTES, MIN_FREE_SHARE), (MIN_SMALL_DISK_BYTES, 1.0)):
             if folder := find_full_disk(folders, *limits):
