@@ -1,5 +1,6 @@
 """Checking, rebuilding and compacting an embedded index, also while it is in use."""
 
+import os
 import shutil
 import sqlite3
 from collections.abc import Iterator
@@ -258,6 +259,47 @@ def test_compacting_frees_unused_space(folder: Path) -> None:
     assert list_problems(folder) == []
     with closing(EmbeddedIndex(folder)) as index:
         assert len([*index.scan(Everything())]) == 32
+
+
+def list_files_with(words: bytes, folder: Path) -> list[str]:
+    return [path.name for path in folder.rglob("*") if path.is_file() and words in path.read_bytes()]
+
+
+def leave_words_in_free_pages(folder: Path) -> None:
+    """Delete a long text as earlier releases did, from a file in which it frees only a small share."""
+    with edit_database(folder) as db:
+        db.execute("PRAGMA secure_delete = OFF")
+        db.execute("INSERT INTO register (kind, key, value) VALUES ('kept', '', ?)", (f'"{"x" * 2_000_000}"',))
+        db.execute("INSERT INTO register (kind, key, value) VALUES ('gone', '', ?)", ("a hidden drawer " * 1000,))
+        db.execute("DELETE FROM register WHERE kind = 'gone'")
+    assert list_files_with(b"a hidden drawer", folder) == ["record.sqlite"]
+
+
+def test_a_deleted_story_is_overwritten_in_the_database(folder: Path) -> None:
+    with closing(EmbeddedIndex(folder)) as index:
+        index.put([make_story("secret", "Zora", "a hidden drawer " * 1000)])
+        index.refresh()
+        index.delete(["secret"])
+    assert "record.sqlite" not in list_files_with(b"a hidden drawer", folder)
+
+
+def test_compacting_removes_what_an_earlier_release_has_deleted(folder: Path) -> None:
+    leave_words_in_free_pages(folder)
+    EmbeddedMaintenance(folder).compact_files(ignore_progress)
+    assert list_files_with(b"a hidden drawer", folder) == []
+
+
+def test_a_backup_is_one_file_without_what_an_earlier_release_has_deleted(folder: Path) -> None:
+    leave_words_in_free_pages(folder)
+    backup = folder / os.fsdecode(b"caf\xe9")
+    backup.mkdir()
+    with closing(EmbeddedIndex(folder)) as index:
+        index.copy_to(backup / "record.sqlite")
+    assert [path.name for path in backup.iterdir()] == ["record.sqlite"]
+    assert list_files_with(b"a hidden drawer", backup) == []
+    with closing(sqlite3.connect(backup / "record.sqlite")) as db:
+        assert db.execute("PRAGMA journal_mode").fetchone() == ("delete",)
+        assert db.execute("SELECT count(*) FROM stories").fetchone() == (32,)
 
 
 def test_a_vacuum_that_times_out_leaves_the_database_intact(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
