@@ -1,5 +1,6 @@
 """Without a key, no route reveals the operator's people, a private watch or a digest that has not gone out."""
 
+import re
 from collections.abc import Iterator
 from itertools import product
 from pathlib import Path
@@ -48,6 +49,16 @@ name = "Lantern Syndicate"
 kind = "cast"
 members = ["Emeric Fallow", "Emeric Dunnock"]
 
+[[group]]
+name = "Harbour Accounts"
+kind = "team"
+members = ["Mara Quill", "Ivo Rell"]
+
+[[group]]
+name = "Zorvanauts"
+kind = "band"
+members = ["Mara Quill", "Ivo Rell"]
+
 [[person]]
 name = "Emeric Dunnock"
 """
@@ -61,7 +72,7 @@ Pip Thack,,actor,2015,
 SECRETS = (
     *("zumbrot", "falconer", "1947", "fallow", "quillrello", "syndicate", "dunnock"),
     *("wurzel", "rapper", "1931", "1934", "pflaum", "1939", "q900000777", "clients", "entered by"),
-    *("takeover", "zeppelin"),
+    *("takeover", "zeppelin", "harbour accounts", "harbour-accounts", "zorvanauts"),
 )
 STORY = make_full_story(
     title="Marisol Thack sings with Mara Quill and Ivo Rell",
@@ -69,6 +80,7 @@ STORY = make_full_story(
 )
 # A visitor types the start of a name, or misspells it.
 NAMES = ("Emeric", "Emeric Dunock", "Agnes", "Hedwig Zumbrod", "Ivor", "Lantern", "Quillre", "Marisol Thack")
+GROUP_NAMES = ("Harbour Acc", "Zorvan")
 PATH_VALUES = {
     "slug": ("marisol-thack", "mara-quill", "ivo-rell", "emeric"),
     "key": (STORY.id,),
@@ -111,7 +123,7 @@ def list_queries(visitor: FormUser, path: str) -> Iterator[str]:
     plain = visitor.client.get(path).content
     for parameter in ("q", "name", "celebrity"):
         if visitor.client.get(path, params={parameter: NAMES[0]}).content != plain:
-            yield from (f"{path}?{parameter}={name}" for name in NAMES)
+            yield from (f"{path}?{parameter}={name}" for name in (*NAMES, *GROUP_NAMES))
 
 
 def test_no_route_gives_a_secret_to_a_visitor(visitor: FormUser) -> None:
@@ -155,7 +167,7 @@ def test_shipped_facts_stay_unless_the_operator_has_replaced_them(visitor: FormU
 
 
 def test_a_person_without_stories_has_a_page_only_for_a_key_until_the_first_story(visitor: FormUser) -> None:
-    paths = ("/celebrities/emeric-dunnock", f"{API}/celebrities/emeric-dunnock", "/celebrities/lantern-syndicate")
+    paths = ("/celebrities/emeric-dunnock", f"{API}/celebrities/emeric-dunnock")
 
     def list_statuses(key: str) -> set[int]:
         return {visitor.client.get(path, headers={"Authorization": f"Bearer {key}"}).status_code for path in paths}
@@ -165,6 +177,27 @@ def test_a_person_without_stories_has_a_page_only_for_a_key_until_the_first_stor
     emeric = make_named_person("Emeric Dunnock")
     add_stories(visitor.index, [make_full_story("first", body=unique_body("first"), people=[emeric])])
     assert list_statuses("wrong") == {200}
+
+
+def test_a_group_whose_members_have_stories_has_a_page_only_for_a_key(visitor: FormUser) -> None:
+    headers = {"Authorization": f"Bearer {api_keys.add(visitor.index, 'ada', ['watch'], NOW.now.date())}"}
+    for path in (
+        "/celebrities/harbour-accounts",
+        "/celebrities/zorvanauts",
+        f"{API}/search?celebrity=Harbour+Accounts",
+    ):
+        assert visitor.client.get(path, headers=headers).status_code == 200, path
+        assert visitor.client.get(path).status_code == 404, path
+
+
+def test_a_band_that_a_story_names_has_a_page_without_its_members(visitor: FormUser) -> None:
+    title, band = "Zorvanauts announce a tour of village halls", make_named_person("Zorvanauts")
+    add_stories(visitor.index, [make_full_story("tour", title=title, body=unique_body("tour"), people=[band])])
+    for path in ("/celebrities/zorvanauts", "/search?q=Zorvanauts", f"{API}/search?celebrity=zorvanauts"):
+        text = visitor.client.get(path, follow_redirects=True).text
+        assert title in re.sub("</?mark>", "", text), path
+        assert "Ivo Rell" not in text, path
+    assert get_json(visitor.client, "/celebrities/zorvanauts")["related"] == []
 
 
 def test_a_minor_stays_protected_by_a_year_of_birth_that_is_not_shown(visitor: FormUser) -> None:

@@ -13,6 +13,7 @@ from aggregator.model import Mention, Story
 from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.entry import Alias, Group, Relationship
 from aggregator.web.context import AppContext
+from aggregator.web.requests import api_keys
 from tests.support.gazetteer_entries import make_entry
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import make_named_person, make_story, unique_body
@@ -71,7 +72,7 @@ def test_a_group_has_a_page_with_its_members_and_their_news_but_no_minors(index:
     assert "Mara Quill buys a boat in the harbour" in list_headlines(search)
 
 
-def test_the_page_of_a_projects_band_has_its_own_news_and_that_of_its_members(index, small_gazetteer, tmp_path) -> None:
+def test_the_page_of_a_projects_band_has_the_news_of_its_members_for_a_key(index, small_gazetteer, tmp_path) -> None:
     people = "".join(f'[[person]]\nname = "{person.name}"\n' for person in (MARA, IVO))
     band = f'[[group]]\nname = "Zorvanauts"\nkind = "band"\nmembers = ["{MARA.name}", "{IVO.name}"]\n'
     (tmp_path / "people.toml").write_text(people + band, encoding="utf-8")
@@ -79,7 +80,10 @@ def test_the_page_of_a_projects_band_has_its_own_news_and_that_of_its_members(in
     index.load([*make_event("tour", tour, people=(make_named_person("Zorvanauts"),)), *make_event("boat", boat)])
     index.refresh()
     context = AppContext(Config.load(), index, load(tmp_path / "people.toml"), lambda: NOW)
-    page = get_page(make_client(make_app_from_context(context)), "/celebrities/zorvanauts")
+    client = make_client(make_app_from_context(context))
+    assert list_headlines(get_page(client, "/celebrities/zorvanauts")) == [tour]
+    client.headers["Authorization"] = f"Bearer {api_keys.add(index, 'ada', ['watch'], NOW.now.date())}"
+    page = get_page(client, "/celebrities/zorvanauts")
     assert set(list_headlines(page)) == {tour, boat}
 
 
