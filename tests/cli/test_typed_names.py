@@ -232,9 +232,9 @@ def test_a_full_name_or_an_id_takes_no_count(context, monkeypatch, asked):
 @pytest.mark.parametrize(
     ("asked", "stored"),
     [
-        ({"q": "Zeld"}, {"q": "Zelda Tarnwick"}),
+        ({"q": "Zeld"}, {"q": "Zeld OR (Zelda Tarnwick)"}),
         ({"q": "#ZeldaTarnwick -ferry"}, {"q": "Zelda Tarnwick -ferry"}),
-        ({"q": "ada  quilbyy"}, {"q": "Ada Quillby"}),
+        ({"q": "ada  quilbyy"}, {"q": "(ada quilbyy) OR (Ada Quillby)"}),
         ({"celebrity": ["#ZeldaTarnwick"]}, {"celebrity": ["zelda-tarnwick"]}),
         ({"about": ["Milo & Zelda Tarnwick"]}, {"about": ["milo-tarnwick", "zelda-tarnwick"]}),
     ],

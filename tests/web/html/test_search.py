@@ -144,7 +144,7 @@ def get_watch_query(client: TestClient, path: str) -> str:
 
 
 def test_the_query_for_an_alert_has_the_corrected_spelling(client: TestClient) -> None:
-    assert get_watch_query(client, "/search?q=odalys merrowik") == "Odalys Merrowick"
+    assert get_watch_query(client, "/search?q=odalys merrowik") == "(odalys merrowik) OR (Odalys Merrowick)"
 
 
 def test_a_name_in_the_url_redirects_to_the_celebrity(client: TestClient) -> None:

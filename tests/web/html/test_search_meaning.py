@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 from io import BytesIO
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import parse_qs, unquote_plus, urlencode, urlsplit
 from zipfile import ZipFile
 
 import pytest
@@ -90,11 +90,30 @@ def test_a_misspelt_word_is_named_counted_and_exported(client, words):
     assert LIGHTHOUSE in client.get(list_menu(page, "Export")["CSV"]).text
 
 
-def test_a_feed_a_watch_and_a_followed_search_get_the_corrected_word(client):
-    page = get_page(client, "/search?q=lighthuose")
-    (controls,) = page.cssselect(".bar .controls")
+def list_saved_queries(client, words):
+    """Return the words of the watch, the feeds and the followed search that the page of a search offers."""
+    (controls,) = get_page(client, f"/search?{urlencode({'q': words})}").cssselect(".controls")
     saved = controls.xpath(".//a/@href | .//button[@name='searches']/@value")
-    assert [address.rpartition("=")[2] for address in saved] == ["lighthouse"] * 5
+    return [unquote_plus(address.rpartition("=")[2]) for address in saved]
+
+
+@pytest.mark.parametrize(
+    ("words", "saved"),
+    [
+        ("lighthuose", "lighthuose OR lighthouse"),
+        ("buys lighthuose", "(buys lighthuose) OR (buys lighthouse)"),
+        ("lighthuose site:quay -boat", "(lighthuose OR lighthouse) site:quay -boat"),
+        ("lighthuose this month", "(lighthuose OR lighthouse) this month"),
+        ("buys AND lighthuose", "buys AND (lighthuose OR lighthouse)"),
+        ("Ada Quilby", "(Ada Quilby) OR (Ada Quillby)"),
+        ("Ada Quilby's boat", "(Ada Quilby's boat) OR (Ada Quillby's boat)"),
+        ("#AdaQuillby", "Ada Quillby"),
+    ],
+)
+def test_a_feed_a_watch_and_a_followed_search_get_both_the_typed_and_the_corrected_words(client, words, saved):
+    assert list_saved_queries(client, words) == [saved] * 5
+    assert list_saved_queries(client, saved) == [saved] * 5
+    assert client.get("/feeds/search.json", params={"q": saved}).json()["items"]
 
 
 def test_a_stored_search_is_not_corrected(client):
