@@ -59,8 +59,12 @@ def _cancel_undone(claimed: ClaimedWatch) -> None:
         ids = [correction.story for correction in slot.outgoing.bulletin.corrections if not correction.is_undo]
         delivered = tuple(delivery for delivery in slot.outgoing.deliveries if delivery.state == "delivered")
         is_waiting = ids and delivered != slot.outgoing.deliveries
-        if is_waiting and any(story and not story.corrections for story in claimed.index.get(ids)):
+        if is_waiting and any(story and _is_uncorrected(story) for story in claimed.index.get(ids)):
             claimed.update_slot(slot, replace(slot.outgoing, deliveries=delivered))
+
+
+def _is_uncorrected(story: Story) -> bool:
+    return all(correction.kind == "show" for correction in story.corrections)
 
 
 def _find_corrections(
