@@ -18,7 +18,7 @@ from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow
 from aggregator.reading import page_data
 from aggregator.utils import jsonlines, tables
 from aggregator.utils.encodings import decode_text
-from tests.support.fuzzing import accepting_unknown_happening, fuzz_settings
+from tests.support.fuzzing import accepting_refused_values, fuzz_settings
 
 SETTINGS = fuzz_settings()
 URL = "https://quay.example/feed"
@@ -55,14 +55,14 @@ JSON = st.recursive(
 @given(TEXT)
 @example("happening:|")
 def test_any_query_can_be_parsed(text: str) -> None:
-    with accepting_unknown_happening():
+    with accepting_refused_values():
         assert all(note.strip() for note in parser.parse(text).notes)
 
 
 @SETTINGS
 @given(st.sampled_from(["published:", "fetched:"]), TEXT)
 def test_any_date_in_a_query_can_be_parsed(field: str, text: str) -> None:
-    with accepting_unknown_happening():
+    with accepting_refused_values():
         assert parser.parse(f"{field}[{text} TO *]").node
         assert parser.parse(f"{field}{text}").node
 

@@ -3,6 +3,7 @@
 import re
 
 from aggregator.index import Index, Search
+from aggregator.index.query.addresses import protect_addresses
 from aggregator.index.query.nodes import Exact, any_of, match_ids
 from aggregator.index.query.parser import ParsedQuery
 from aggregator.index.query.site_addresses import shorten_site_addresses
@@ -36,8 +37,8 @@ def parse_url_query(text: str, index: Index) -> ParsedQuery | None:
 
 
 def _find_urls(text: str) -> list[str]:
-    """The URLs in a text, without the scheme. The value of `site:` is none."""
-    text = shorten_site_addresses(text)
+    """The URLs in a text, without the scheme. The values of `site:` and `url:` are none."""
+    text = shorten_site_addresses(protect_addresses(text))
     pasted_urls = [url.rstrip(_PUNCTUATION).partition("://")[2] for url in _FULL_URL.findall(text)]
     bare = text.strip(_PUNCTUATION)
     return pasted_urls or ([bare] if _URL_WITHOUT_SCHEME.fullmatch(bare) else [])

@@ -197,7 +197,7 @@ def test_no_query_raises_and_the_number_of_hits_equals_the_total(large_index: In
 @pytest.mark.parametrize("injection", INJECTIONS, ids=lambda text: ascii(text[:12]))
 @pytest.mark.slow
 def test_injection_attempts_are_treated_as_plain_text(large_index: Index, injection: str) -> None:
-    fields = ("", *(f"{name}:" for name in FIELDS if name != "happening"))  # an unknown kind is an error
+    fields = ("", *(f"{name}:" for name in FIELDS if name not in ("happening", "url")))  # they refuse such values
     queries = [f"{field}{text}" for text in (injection, f'"{injection}"', f"({injection})") for field in fields]
     for text in queries[INJECTIONS.index(injection) % STEP :: STEP]:
         result = make_searcher(large_index).find(SearchRequest(text, Search(highlighted=True), is_by_event=True))

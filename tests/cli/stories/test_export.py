@@ -132,3 +132,13 @@ def test_a_json_file_is_one_document(run: CliRunner, populated_dir: Path) -> Non
 def test_a_dash_is_standard_output(run: CliRunner, populated_dir: Path) -> None:
     assert run("export", "--out", "-").stdout == run("export").stdout
     assert not Path("-").exists()
+
+
+def test_a_query_narrows_an_export(run: CliRunner, populated_dir: Path) -> None:
+    assert [record["url"][-8:] for record in run("export", "--query", "url:*/divorce").records] == ["/divorce"]
+
+
+def test_a_copy_cannot_have_a_query_with_a_time(run: CliRunner, populated_dir: Path) -> None:
+    result = run("export", "--changes", "copy", "--query", "divorce -before:yesterday")
+    assert "cannot be used with a time in --query" in result.stderr
+    assert not (populated_dir / "copy").exists()

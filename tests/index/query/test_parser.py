@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from aggregator.index.query.fields import FIELDS, Lookup
 from aggregator.index.query.nodes import And, Between, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from aggregator.index.query.parser import MAX_DEPTH, MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
-from tests.support.fuzzing import accepting_unknown_happening
+from tests.support.fuzzing import accepting_refused_values
 
 PEOPLE = {"zora quill": ("zora-quill",), "kit": ("kit-ambrose", "kit-thorn")}
 NOVEMBER = datetime(2026, 11, 1, tzinfo=UTC)
@@ -273,7 +273,7 @@ def test_lowercase_or_between_two_terms_is_an_operator() -> None:
     st.one_of(st.text(max_size=60), st.lists(st.one_of(SYNTAX_PIECES, st.text(max_size=3)), max_size=25).map("".join))
 )
 def test_no_input_raises_or_exceeds_the_size_limit(text: str) -> None:
-    with accepting_unknown_happening():
+    with accepting_refused_values():
         parsed = parse_with_lookup(text)
         assert count_terms(parsed.node) <= 3 * MAX_TERMS
         assert all(note.endswith((".", "?")) for note in parsed.notes)
