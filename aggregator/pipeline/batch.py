@@ -20,6 +20,7 @@ class Batch[T, R]:
     apart_s: the minimum pause between two calls while items are waiting, so that calls are few and large under load.
         Elasticsearch needs half the time for each story in a batch of 32 than in one of 8.
     size_of, max_waiting_bytes: a pause ends as soon as the waiting items take this much memory.
+    expects_more: whether further items are on their way. There is no pause without them, as at the end of a crawl.
     """
 
     def __init__(
@@ -31,6 +32,7 @@ class Batch[T, R]:
         *,
         size_of: Callable[[T], int] = lambda item: 0,
         max_waiting_bytes: float = inf,
+        expects_more: Callable[[], bool] = lambda: True,
     ) -> None:
         self._call = call
         self._size = size
@@ -38,6 +40,7 @@ class Batch[T, R]:
         self._min_pause_s = apart_s
         self._size_of = size_of
         self._max_waiting_bytes = max_waiting_bytes
+        self._expects_more = expects_more
         self._pause: asyncio.Task[None] | None = None
         self._waiting: list[tuple[T, asyncio.Future[R]]] = []
         self._task: asyncio.Task[None] | None = None
@@ -47,13 +50,13 @@ class Batch[T, R]:
         self._waiting.append((item, future))
         if self._task is None:
             self._task = asyncio.create_task(self._drain())
-        elif self._pause and self._is_full():
+        elif self._pause and self._is_complete():
             self._pause.cancel()
         return await future
 
-    def _is_full(self) -> bool:
-        """Return whether so much is waiting that the next call should not wait for more."""
-        if len(self._waiting) >= self._size:
+    def _is_complete(self) -> bool:
+        """Return whether the next call should not wait for more items, because it is full or none will come."""
+        if len(self._waiting) >= self._size or not self._expects_more():
             return True
         return sum(self._size_of(item) for item, _ in self._waiting) >= self._max_waiting_bytes
 
@@ -71,12 +74,12 @@ class Batch[T, R]:
                 results = [error] * len(batch)
             for (_, future), result in zip(batch, results, strict=True):
                 _resolve(future, result)
-            if self._waiting and not self._is_full():
+            if self._waiting and not self._is_complete():
                 await self._pause_after_call(time.monotonic() - start)
         self._task = None
 
     async def _pause_after_call(self, call_duration_s: float) -> None:
-        """Wait for more items. The pause is a task, so that the item that fills the batch can cancel it."""
+        """Wait for more items. The pause is a task, so that the item that completes the batch can cancel it."""
         pause_s = min(PAUSE_FACTOR * call_duration_s, MAX_PAUSE_S)
         pause_s = max(self._min_pause_s, pause_s)
         self._pause = asyncio.create_task(asyncio.sleep(pause_s))

@@ -156,3 +156,32 @@ def test_items_that_take_much_memory_do_not_wait_for_the_pause(arrives_during_th
 
     asyncio.run(submit_items())
     assert calls == [[1], [40, 60]]
+
+
+@pytest.mark.parametrize("arrives_during_the_pause", [True, False])
+def test_the_last_item_does_not_wait_for_the_pause(arrives_during_the_pause: bool) -> None:
+    calls: list[list[int]] = []
+    expected = {2, 3}
+
+    async def submit_items() -> None:
+        loop, tasks = asyncio.get_running_loop(), list[asyncio.Task[int]]()
+
+        def submit(item: int) -> None:
+            expected.remove(item)
+            tasks.append(loop.create_task(batch(item)))
+
+        def call(items: Sequence[int]) -> list[int]:
+            calls.append(list(items))
+            if items == [1]:
+                for item in (2,) if arrives_during_the_pause else (2, 3):
+                    submit_from_thread(loop, submit, item)
+            return list(items)
+
+        batch: Batch[int, int] = Batch(call, wait_s=0, apart_s=3600, expects_more=lambda: bool(expected))
+        await batch(1)
+        if arrives_during_the_pause:
+            submit(3)
+        await asyncio.wait_for(asyncio.gather(*tasks), WAIT_LIMIT_S)
+
+    asyncio.run(submit_items())
+    assert calls == [[1], [2, 3]]
