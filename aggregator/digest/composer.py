@@ -1,7 +1,6 @@
 """Composes the digests of a series with the project's settings, and keeps them current until they are sent."""
 
 from collections.abc import Callable, Collection, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -16,7 +15,6 @@ from aggregator.digest.series import Series
 from aggregator.digest.since_midnight import find_since_midnight
 from aggregator.digest.storage import DigestStore, StoredDigest
 from aggregator.digest.updates import update_edition
-from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.query.nodes import Node
 from aggregator.people import Gazetteer
@@ -72,14 +70,10 @@ class DigestComposer:
         edition = update_edition(self.index, edition, self.clock.now)
         return replace(digest, edition=self._with_title(edition))
 
-    def update_stored(self, digest: StoredDigest, *, save: bool) -> StoredDigest:
-        """Return a stored digest with the current updates of its items. save: store them too."""
+    def update_stored(self, digest: StoredDigest) -> StoredDigest:
+        """Return a stored digest with the current updates of its items."""
         edition = self._update(digest.edition)
-        updated = replace(digest, edition=self._with_title(edition))
-        if save and updated != digest:
-            with suppress(BadInput):  # a folder that can't be written must not stop the digest from being sent
-                self.store.save(updated)
-        return updated
+        return replace(digest, edition=self._with_title(edition))
 
     def combine(self, digests: Sequence[StoredDigest]) -> Edition:
         """Return one edition with the stories of several digests, ranked together. It is not stored.

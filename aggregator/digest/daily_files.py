@@ -12,7 +12,6 @@ from typing import Final, Literal, Self
 from aggregator.digest.edition import Edition
 from aggregator.digest.formats import Format
 from aggregator.digest.own_templates import list_own_formats
-from aggregator.digest.redaction import apply_takedowns
 from aggregator.digest.render import file_name
 from aggregator.digest.service import DigestService
 from aggregator.digest.storage import StoredDigest
@@ -76,7 +75,7 @@ class DailyFiles:
                 self._write_formats(edition, self._find_due(edition, forms))
             elif (stored := self._load_stored(day)) and (due := self._find_due(stored.edition, forms)):
                 digest, _ = self._digests.load_uncorrected(day, retry_empty=False)
-                self._write_formats(apply_takedowns(self._digests.index, digest.edition), due)
+                self._write_formats(digest.edition, due)
         self._save_states(days)
 
     def _load_stored(self, day: date) -> StoredDigest | None:

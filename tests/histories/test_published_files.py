@@ -18,10 +18,9 @@ from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import BadInput
-from aggregator.index import open_index
+from aggregator.index import open_index, unfinished_takedowns
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections.corrector import Corrector
-from aggregator.operations.takedown import unfinished
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
 from aggregator.watch.store import get_watch, update_watch
@@ -293,7 +292,7 @@ def test_a_repeated_takedown_of_a_site_still_knows_its_stories(desk_on_backend, 
     assert sites_in(traced) == {"reef"}
     untraced.unlink()
     forget_site()
-    assert not desk.index.list_entries(unfinished.KIND)
+    assert not desk.index.list_entries(unfinished_takedowns.KIND)
 
 
 @pytest.mark.parametrize("name", ["", "latest.md"])

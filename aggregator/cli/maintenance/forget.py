@@ -24,10 +24,10 @@ from aggregator.index import Index
 from aggregator.index.query.nodes import Exact
 from aggregator.index.query.visibility import including_hidden
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
+from aggregator.index.unfinished_takedowns import delete_unfinished
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.site_sources import with_sources
 from aggregator.operations.takedown.unfinished import (
-    delete_unfinished,
     find_unfinished_try,
     format_finishing_command,
     list_abandoned,

@@ -11,6 +11,7 @@ from aggregator.digest.edited_copies import save_edited_copy
 from aggregator.digest.file_sources import FileSource, text_checksum
 from aggregator.digest.files import find_linked_urls, read_file, render_file
 from aggregator.digest.selection import EVERYTHING
+from aggregator.digest.takedowns import apply_takedowns
 from aggregator.digest.tracing import DigestFolder, TracedFile
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
@@ -57,8 +58,9 @@ def open_digest_folder(config: Config, index: Index) -> DigestFolder:
 
 
 def render_corrected(config: Config, index: Index, now: datetime, source: FileSource) -> str:
-    """Return the text of a file with the corrections, and with the stories that replace a hidden lead."""
+    """Return the text of a file with the corrections and takedowns, and the stories that replace a hidden lead."""
     edition = correct_edition(index, source.edition, lambda: _parse_query(config, index, now, source))
+    edition = apply_takedowns(index, config, now, edition)
     return render_file(edition, source.form, config, fall_back=True, language=source.language)
 
 

@@ -11,8 +11,9 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import open_configured_index
 from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns, save_takedown
+from aggregator.index.unfinished_takedowns import save_unfinished
 from aggregator.operations.takedown.forget import take_down
-from aggregator.operations.takedown.unfinished import list_abandoned, save_unfinished
+from aggregator.operations.takedown.unfinished import list_abandoned
 from aggregator.utils.files import replace_file
 from aggregator.utils.store.holder import LeaseHolder
 from aggregator.utils.store.lease import LeaseManager
