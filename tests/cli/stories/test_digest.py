@@ -46,6 +46,15 @@ def test_a_folder_gets_only_the_file_that_was_asked_for(
     assert list((populated_dir / "digests" / records).glob("*/*.json"))
 
 
+@pytest.mark.parametrize(("out", "is_shared"), [("site", False), ("site/today.md", False), ("digests/today.md", True)])
+def test_only_a_file_in_digest_dir_stores_the_usual_digest(
+    run: CliRunner, populated_dir: Path, out: str, is_shared: bool
+) -> None:
+    assert run("digest", *DAY, "--out", str(populated_dir / out)).returncode == 0
+    assert "using the existing digest" in run("digest", *DAY, "--out", str(populated_dir / out)).stderr
+    assert ("using the existing digest" in run("digest", *DAY).stderr) == is_shared
+
+
 def test_a_stored_digest_says_that_it_leaves_out_history_that_came_later(run: CliRunner, populated_dir: Path) -> None:
     assert "history" not in run("digest", *DAY).stderr
     with closing(open_index(os.environ["AGGREGATOR_INDEX"])) as index:
