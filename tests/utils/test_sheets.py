@@ -59,10 +59,10 @@ def path(tmp_path):
     return tmp_path / "book"
 
 
-def read(path, **options):
+def read(path):
     notes = []
-    rows = read_table(path, COLUMNS, ("name",), notes.append, **options)
-    return [(row.place, row.text("name"), row.text("to")) for row in rows], notes
+    rows = read_table(path, COLUMNS, ("name",), notes.append)
+    return [(f"line {row.line}", row.text("name"), row.text("to")) for row in rows], notes
 
 
 SHEETS = {
@@ -81,11 +81,14 @@ def test_the_first_visible_table_is_read_and_the_other_sheets_are_named(write, p
     assert "not read: 'Old' (hidden), 'Music', 'Notes'." in note
 
 
-def test_all_visible_sheets_with_the_same_header_can_be_read(write, path):
-    write(path, SHEETS, hidden=["Old"])
-    rows, (note,) = read(path, all_sheets=True)
-    assert rows == [("line 2 of the sheet 'Stage'", "Ada", "a"), ("line 3 of the sheet 'Music'", "Ben", "b")]
-    assert "not read: 'Old' (hidden), 'Notes'." in note
+@pytest.mark.parametrize(
+    "drafts", [[HEADER, ("Ben", "b")], [(*HEADER, "Hold until"), ("Ben", "b", "May")]], ids=["same", "wider"]
+)
+def test_a_later_sheet_of_drafts_is_named_and_not_read(write, path, drafts):
+    write(path, {"Cover": [("Name", "Our desk")], "Published": [("May",), HEADER, ("Ada", "a")], "Drafts": drafts})
+    notes = []
+    assert [row.text("name") for row in read_table(path, COLUMNS, ("name", "to"), notes.append)] == ["Ada"]
+    assert notes == ["sheets that are not read: 'Cover', 'Drafts'. To import one, save it as a file of its own"]
 
 
 def test_a_list_without_a_header_names_the_other_sheets(write, path):

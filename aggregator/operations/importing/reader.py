@@ -132,10 +132,10 @@ class ImportReader:
 
     def _scan_table(self, report: tables.Warn) -> Iterator[_FileRecord]:
         guessed = {name: (name,) for name in (self._url_column, self._date_column) if name}  # so they count as used
-        for row in tables.read_table(self._path, {**FIELD_NAMES, **guessed}, REQUIRED_FIELDS, report, all_sheets=True):
+        for row in tables.read_table(self._path, {**FIELD_NAMES, **guessed}, REQUIRED_FIELDS, report):
             fields = {field: texts[0] for field, texts in row.fields.items()}
             fields["url"] = _row_url(row)
-            yield _FileRecord(row.place, fields, row.cells, row.error)
+            yield _FileRecord(f"line {row.line}", fields, row.cells, row.error)
 
     def _scan_json(self, report: tables.Warn) -> Iterator[_FileRecord]:
         for record in json_records.read_json_records(self._path, self._is_record, report, self._outline):
