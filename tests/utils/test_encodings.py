@@ -36,11 +36,37 @@ def test_korean_is_read_as_utf8(tmp_path: Path, charset: str) -> None:
 
 @pytest.mark.parametrize(
     ("charset", "line_end", "name"),
-    [("cp1252", "\r\n", "Windows-1252"), ("mac_roman", "\r", "Mac Roman")],
+    [("cp1252", "\r\n", "Windows-1252"), ("mac_roman", "\r", "MacRoman")],
 )
 def test_the_note_quotes_the_first_word_with_an_accent(tmp_path: Path, charset: str, line_end: str, name: str) -> None:
     _, (note,) = read_names(tmp_path, line_end.join(("name", "Ada Lind", "Dr Renée Quarrie", "Zoë")).encode(charset))
     assert f"line 3 is not UTF-8, and read as {name}: 'Renée'" in note
+
+
+@pytest.mark.parametrize(
+    ("charset", "shown", "names"),
+    [
+        ("cp1251", "Windows-1251", ["Аглая Ветлугина", "Тимофей Заозёрный", "Варвара Лунгина"]),
+        ("cp1250", "Windows-1250", ["Małgorzata Wiśniewska", "Łukasz Żak", "Paweł Dąbrowski"]),
+        ("cp1253", "Windows-1253", ["Ελένη Βλάχου", "Νίκος Οικονόμου"]),
+        ("cp932", "932", ["佐藤 さくら", "鈴木 ひろし", "高橋 みさき"]),
+        ("cp949", "949", ["한하늘", "김민준", "이서연", "박지우"]),
+    ],
+)
+def test_a_table_in_another_alphabet_is_read_with_a_note(tmp_path: Path, charset, shown, names) -> None:
+    found, (note,) = read_names(tmp_path, "\r\n".join(("name", *names)).encode(charset))
+    assert found == names
+    assert shown in note
+
+
+def test_utf8_is_recognised_however_late_its_first_accent_comes() -> None:
+    text = "Ada Lind\n" * 30_000 + "Renée Quarrie\n"
+    assert encodings.decode_text(text.encode()) == text
+
+
+@pytest.mark.parametrize("text", ["", "Ada ~{Lind~}", "Ada\x1b$B Lind", "Ada Lind\0\0\0\0", "+AGE-"])
+def test_ascii_stays_as_it_is(text: str) -> None:
+    assert encodings.decode_text(text.encode()) == text
 
 
 def test_a_json_document_gets_the_note_too(tmp_path: Path) -> None:
