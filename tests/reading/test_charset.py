@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.reading import Reading
+from aggregator.reading import Reading, charset
 from aggregator.reading.charset import DecodedText, decode, decode_page, repair_mojibake
 from tests.support.pages import make_article, make_page
 
@@ -62,11 +62,15 @@ def test_a_single_suspicious_word_is_not_repaired() -> None:
     assert repair_text("the Ã© sign") == "the Ã© sign"
 
 
-def test_only_the_start_of_a_very_long_text_is_repaired() -> None:
-    mojibake = "Zoë Müller ".encode().decode("cp1252")
-    text = repair_text(mojibake * 40_000)
-    assert text.startswith("Zoë Müller")
-    assert text.endswith(mojibake)
+@pytest.mark.parametrize("separator", [" ", "\n"])
+def test_a_very_long_text_is_repaired_to_its_end(separator: str) -> None:
+    text = f"Zoë Müller’s café – déjà vu, „schön“ Łódź{separator}" * 10_000
+    assert repair_text(text.encode().decode("latin-1")) == text
+
+
+def test_the_repair_of_endless_different_sequences_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(charset, "MAX_REPAIRED_CHARS", 8)
+    assert repair_text("ZoÃ« MÃ¼ller cafÃ© ZoÃ«") == "Zoë Müller cafÃ© Zoë"
 
 
 def test_the_name_of_a_saved_page_may_have_any_bytes() -> None:

@@ -1,6 +1,4 @@
-"""Builds conditional request headers, and converts response headers for a `Page`."""
-
-from scrapy.http import Response
+"""Builds conditional request headers, and decodes those of a response."""
 
 from aggregator.model import PageRecord
 
@@ -24,8 +22,3 @@ def _was_missing_last_time(record: PageRecord) -> bool:
 def decode_header(header: bytes | None) -> str | None:
     """Return the header as text, or None if it is missing or empty."""
     return header.decode("latin-1") if header else None
-
-
-def content_type(response: Response) -> str:
-    """The Content-Type header, or an empty string."""
-    return decode_header(response.headers.get("Content-Type")) or ""

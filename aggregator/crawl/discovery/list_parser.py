@@ -8,10 +8,10 @@ from scrapy.http import Response
 
 from aggregator.crawl.discovery import feeds, listings, sitemaps
 from aggregator.crawl.discovery.fetcher import SourceFetcher, SourcePoll
-from aggregator.crawl.discovery.headers import content_type
 from aggregator.crawl.discovery.limits import OnLimit
 from aggregator.crawl.discovery.links import MAX_LINKS, Link
 from aggregator.crawl.discovery.site import Site
+from aggregator.fetch.page_headers import content_type
 
 
 @dataclass(frozen=True, slots=True)

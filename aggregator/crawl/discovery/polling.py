@@ -9,12 +9,12 @@ from urllib.parse import urljoin
 from aggregator.crawl.discovery import candidates
 from aggregator.crawl.discovery.activity import SourceActivity, is_in_section, measure_activity
 from aggregator.crawl.discovery.fetcher import SourceFetcher, SourcePoll
-from aggregator.crawl.discovery.headers import content_type
 from aggregator.crawl.discovery.reader import SourceReader
 from aggregator.crawl.discovery.recorder import LinkRecorder
 from aggregator.crawl.discovery.scope import Scope, names_section
 from aggregator.crawl.discovery.site import Site, Source
 from aggregator.crawl.discovery.state import DiscoveryState
+from aggregator.fetch.page_headers import content_type
 from aggregator.pipeline.run import Run
 
 MAX_ROBOTS_BYTES = 512 * 1024

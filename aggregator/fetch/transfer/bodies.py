@@ -3,7 +3,7 @@
 import re
 
 from scrapy.crawler import Crawler
-from scrapy.http import HtmlResponse, Request, Response
+from scrapy.http import HtmlResponse, Request, Response, TextResponse
 from scrapy.responsetypes import responsetypes
 
 from aggregator.fetch.addon import size_limit
@@ -48,6 +48,8 @@ class Bodies:
         headers = response.headers.copy()
         headers.pop("Content-Encoding", None)
         cls = responsetypes.from_args(headers=headers, url=response.url, body=body)
+        if isinstance(response, TextResponse):  # `replace` would keep the charset that the compressed bytes suggest
+            return _sniff_html(response.replace(headers=headers, body=body, encoding=None))
         return _sniff_html(response.replace(cls=cls, headers=headers, body=body))
 
 
