@@ -17,7 +17,7 @@ from aggregator.index import Index, Search, open_index
 from aggregator.index.query.nodes import And, Exact, Words
 from aggregator.model import Page, Story
 from aggregator.operations.backup import create_backup, verify_backup
-from aggregator.operations.backup.creating import list_backups
+from aggregator.operations.backup.manifest import list_backups
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.utils.days import Clock

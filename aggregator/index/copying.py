@@ -11,6 +11,7 @@ from typing import Protocol
 from aggregator.clusters.dedupe.clusterer import CACHE_MARKER
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.base import Index
+from aggregator.index.completeness import UNFINISHED_COPY, clear_unfinished_copies
 from aggregator.index.query.nodes import Exact
 from aggregator.index.query.visibility import ALL_STORED, including_hidden
 from aggregator.index.rejections import RejectedStory, StoryWriter, write_accepted
@@ -25,7 +26,6 @@ from aggregator.utils.store.lease import SCHEDULER_KIND
 BATCH_SIZE = 500
 WRITER_THREADS = 2  # one prepares a batch while the server processes the other's
 
-UNFINISHED_COPY = "copy"  # kind of the entry that names the source while the target is being filled
 # These entries only make sense in their own index.
 INTERNAL_KINDS = (UNFINISHED_COPY, LEASE_KIND, SCHEDULER_KIND, CACHE_MARKER)
 
@@ -138,10 +138,9 @@ class IndexCopier:
 
         Raises BadInput if the target has other data, and IndexUnavailable if the counts differ at the end.
         """
-        marker = self._target.get_entry(UNFINISHED_COPY, self._source_name)
-        if marker is None:
+        if self._target.get_entry(UNFINISHED_COPY, self._source_name) is None:
             self._require_empty_target()
-            marker = self._target.put_entry(UNFINISHED_COPY, self._source_name, {}, None)
+            self._target.put_entry(UNFINISHED_COPY, self._source_name, {}, None)
             story_count = self._copy_stories(self._target.load)
         else:
             story_count = self._copy_stories(self._steps.load_missing)
@@ -152,8 +151,7 @@ class IndexCopier:
         if missing:
             self._steps.release_duplicates(missing)
             self._target.refresh()
-        if marker:
-            self._target.delete_entry(UNFINISHED_COPY, self._source_name, marker.version)
+        clear_unfinished_copies(self._target)
         return CopyCounts(story_count, page_count, entry_count, self._steps.list_errors())
 
     def merge(self) -> CopyCounts:
@@ -169,6 +167,8 @@ class IndexCopier:
         page_count = self._steps.write_batches(pages, self._target.put_pages, "pages")
         self._target.refresh()
         self._delete_taken_down()
+        if marker := self._target.get_entry(UNFINISHED_COPY, self._source_name):  # this has finished that copy
+            self._target.delete_entry(UNFINISHED_COPY, self._source_name, marker.version)
         return CopyCounts(story_count, page_count, entry_count, self._steps.list_errors())
 
     def _delete_taken_down(self) -> None:

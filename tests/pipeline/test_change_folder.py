@@ -6,11 +6,10 @@ import os
 import pytest
 
 from aggregator.errors import BadInput, IndexUnavailable
-from aggregator.index.lost_stories import record_loss
 from aggregator.index.query.nodes import Everything
 from aggregator.pipeline.change_folder import LOCK_FILE, STATE_FILE, write_changes
 from tests.support.power_cuts import FlushedDisk
-from tests.support.stories import day, make_story
+from tests.support.stories import make_story
 from tests.support.story_copy import export_all, export_changes, list_killed_exports, load_changes
 
 
@@ -159,9 +158,3 @@ def test_a_second_run_at_the_same_time_is_refused(index, folder):
 def test_a_folder_keeps_its_format(index, folder):
     with pytest.raises(BadInput, match="use --format jsonl"):
         export_changes(index, folder, "csv")
-
-
-def test_an_index_that_has_lost_its_stories_is_refused(index, folder):
-    record_loss(index, day(1))
-    with pytest.raises(BadInput, match="replay --all"):
-        export_changes(index, folder)

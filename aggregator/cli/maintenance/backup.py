@@ -15,7 +15,11 @@ from aggregator.cli.terminal.formatting import format_size
 from aggregator.cli.terminal.output import print_lines, print_message, spinner
 from aggregator.config import Config, project
 from aggregator.errors import BadInput
+from aggregator.index import Index
+from aggregator.index.completeness import find_incompleteness
+from aggregator.index.takedowns import load_takedowns
 from aggregator.operations import backup as backups
+from aggregator.operations.takedown.unfinished import format_finishing_command
 from aggregator.utils.counts import pluralize
 
 
@@ -28,7 +32,8 @@ def make_backup(
     """Back up the index, the archive, the digests and the project.
 
     Crawls can keep running. Archive files that the previous backup already has are hard-linked, so daily backups are
-    cheap. Exits with status 3 if a file could not be read, and the backup lacks it.
+    cheap. Exits with status 3 if the backup lacks a file that could not be read, if the index is known to lack stories,
+    or if a takedown is unfinished.
 
     Examples:
 
@@ -39,22 +44,34 @@ def make_backup(
         raise BadInput("--without-stories is only for Elasticsearch, whose snapshots have the stories; leave it out")
     log.start(Console(stderr=True), config.log_level)
     with open_project_index(config) as index:
+        warnings = _list_unfinished_takedowns(index)
+        if problem := find_incompleteness(index, config.archive_dir):
+            warnings.append(f"keep your earlier backups; {problem.advice}")
         with spinner("copying the index") as progress:
             now = datetime.now(UTC)
             result = backups.create_backup(index, config, folder, now, progress, with_stories=not without_stories)
-        if hint := empty_index_hint(index, config):  # often a cron job that runs in the wrong directory
+        if not problem and (hint := empty_index_hint(index, config)):  # often a cron job in the wrong directory
             print_message(hint)
     if sys.stderr.isatty():  # cron would mail this every night
         copied = format_size(result.copied_bytes)
         print_message(f"{len(result.manifest.files)} files, {result.linked} of them linked, {copied} copied")
     for link in result.outside_links:
         print_message(f"note: {str(link)!r} is not in the backup: it is a link that leads out of the project")
-    for omission in result.manifest.omissions:
-        print_message(omission)
+    for message in (*result.manifest.omissions, *warnings):
+        print_message(message)
     print_lines([str(result.path)])
-    if result.manifest.omissions:
+    if result.manifest.omissions or warnings:
         print_message("the backup has everything else; correct this, and make another")
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+def _list_unfinished_takedowns(index: Index) -> list[str]:
+    """Return a warning for each takedown whose stories may still be in the index, the archive or a digest."""
+    return [
+        f"the backup may have what an unfinished takedown is to delete; run `{format_finishing_command(takedown)}`"
+        for takedown in load_takedowns(index)
+        if takedown.is_unfinished and not takedown.lifted
+    ]
 
 
 def restore_backup(
@@ -67,7 +84,8 @@ def restore_backup(
 
     In an empty directory, the project's own files are restored first. An existing project keeps its own, and its
     settings determine where the data goes. Existing data is never overwritten, and a server that has stories keeps
-    them, unless the backup has their takedown. If a restore is interrupted, run the same command again.
+    them, unless the backup has their takedown. If a restore is interrupted, run the same command again. Exits
+    with status 3 if the backup is known to lack stories.
 
     Examples:
 
@@ -81,8 +99,30 @@ def restore_backup(
     print_message(f"{path} is intact: {len(manifest.files)} files from {manifest.made:%Y-%m-%d %H:%M} UTC")
     for omission in manifest.omissions:
         print_message(omission)
-    if check:
-        return
+    lack = _describe_lack(path, manifest)
+    if lack:
+        print_message(lack)
+    errors = () if check else _restore(path, manifest)
+    for error in errors:
+        print_message(error)
+    if lack and not check:
+        print_message(lack)  # again, because the steps after a restore have come in between
+    if lack or errors:
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+def _describe_lack(path: Path, manifest: backups.Manifest) -> str:
+    """An earlier backup is never taken instead, because it would bring back the stories of later takedowns."""
+    if not backups.lacks_stories(path, manifest):
+        return ""
+    warning = "warning: this backup lacks stories, because its index was not whole when it was made"
+    if earlier := backups.find_earlier_whole_backup(path.absolute()):
+        return f"{warning}; to get them, restore {earlier} instead, into an empty folder and an empty index"
+    return f"{warning}; after the restore, `aggregator replay --all` brings back those that its archive has"
+
+
+def _restore(path: Path, manifest: backups.Manifest) -> tuple[str, ...]:
+    """Restore a backup and print the next steps. Returns an error for each story that the index has rejected."""
     if not project.is_inside_project(Path.cwd()):
         backups.restore_project(path, manifest, Path.cwd())
     with spinner("copying") as progress:
@@ -95,15 +135,12 @@ def restore_backup(
         "then run `aggregator crawl` and `aggregator watch skip --until TIME`, with the time at which the lost index "
         "stopped working, so that nothing is sent twice"
     )
-    if stories and stories.errors:
-        for error in stories.errors:
-            print_message(error)
-        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+    return stories.errors if stories else ()
 
 
 def _describe_index(manifest: backups.Manifest, stories: backups.RestoredStories | None) -> str:
     if manifest.index == "embedded":
-        return "The first search rebuilds the full-text index"
+        return "Run `aggregator index rebuild`, or the first search starts to rebuild the full-text index"
     if not manifest.has_stories:
         return (
             "The backup has no stories from Elasticsearch\n"

@@ -3,6 +3,7 @@
 import hashlib
 import json
 import os
+import sqlite3
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -15,6 +16,7 @@ from aggregator.model import from_dict, to_dict
 MANIFEST_NAME = "manifest.json"
 NAME_FORMAT = "%Y%m%dT%H%M%SZ"  # of a backup's folder, so that names sort by age
 NAME_PATTERN = f"{'[0-9]' * 8}T{'[0-9]' * 6}Z"
+PARTIAL_SUFFIX = ".part"  # of a backup or a file that is being written
 LOCK_NAME = ".lock"  # in a folder of backups
 DATABASE_PATH = "index/record.sqlite"  # in a backup that has the stories
 KEY_VALUES_PATH = "index/register.json"  # in one that hasn't
@@ -102,6 +104,16 @@ class Manifest:
         for name, expected in self.files.items():
             if difference := expected.compare(folder / name):
                 yield f"{name} {difference}"
+
+
+def list_backups(folder: Path) -> list[Path]:
+    """The finished backups in a folder, oldest first."""
+    return sorted(path.parent for path in folder.glob(f"*/{MANIFEST_NAME}") if path.parent.suffix != PARTIAL_SUFFIX)
+
+
+def open_read_only(database: Path) -> sqlite3.Connection:
+    """Open the database of a backup without writing anything, not even beside it."""
+    return sqlite3.connect(f"{database.absolute().as_uri()}?mode=ro&immutable=1", uri=True)
 
 
 def hash_file(file: BinaryIO, copy: BinaryIO | None = None) -> tuple[int, str]:

@@ -91,13 +91,24 @@ def test_a_day_that_no_crawl_can_have_seen_is_not_complete(
     assert run("health", "--day", day, "--format", "json").records[0]["problems"] == [problem]
 
 
-@pytest.mark.parametrize("first_crawl", [END + 2 * HOUR, END + DAY + HOUR])
-@pytest.mark.parametrize(("published", "problems"), [(END + HOUR, ["before first crawl"]), (NOON, [])])
-def test_a_first_crawl_reaches_no_further_back_than_its_oldest_story(
+@pytest.mark.parametrize("first_crawl", [NOON, END + 2 * HOUR, END + DAY + HOUR])
+@pytest.mark.parametrize(
+    ("published", "problems"),
+    [(END + HOUR, ["before first crawl"]), (END - DAY, ["before first crawl"]), (END - DAY - HOUR, [])],
+)
+def test_a_day_that_began_before_the_first_crawl_needs_a_story_from_before_it(
     run: CliRunner, data_dir: Path, first_crawl: datetime, published: datetime, problems: list[str]
 ) -> None:
     story = replace(LINK, first_seen=first_crawl, published=published, story="0123456789abcdef")
-    store(data_dir, replace(CRAWLED, all_worked=first_crawl), story, feed=replace(FEED, first_seen=first_crawl))
+    store(data_dir, replace(CRAWLED, all_worked=END + 2 * DAY), story, feed=replace(FEED, first_seen=first_crawl))
+    assert run(*ASK, "--format", "json").records[0]["problems"] == problems
+
+
+@pytest.mark.parametrize(("first_crawl", "problems"), [(END + HOUR, []), (END + DAY, ["before first crawl"])])
+def test_without_dated_links_the_day_before_the_first_crawl_is_complete(
+    run: CliRunner, data_dir: Path, first_crawl: datetime, problems: list[str]
+) -> None:
+    store(data_dir, replace(CRAWLED, all_worked=first_crawl), feed=replace(FEED, first_seen=first_crawl))
     assert run(*ASK, "--format", "json").records[0]["problems"] == problems
 
 

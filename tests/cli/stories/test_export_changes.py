@@ -7,6 +7,7 @@ from contextlib import closing
 import pytest
 
 import aggregator
+from aggregator.errors import UnknownPerson
 from aggregator.index import open_index
 from aggregator.utils.urls import story_id
 from tests.support.backends import fill_index, request_json, temporary_server_index
@@ -50,6 +51,41 @@ def test_a_takedown_gives_only_the_id(run, folder):
     run("forget", "https://news.example/boat", "--yes")
     run("export", "--changes", str(folder))
     assert read_rows(folder / "00000002.jsonl") == [{"deleted": True, "id": IDS["boat"]}]
+
+
+@pytest.fixture
+def unlisted_name(run, folder, small_gazetteer):
+    """The name of somebody whom only one story knows."""
+    name = "Isolde Harrowby"
+    body = f"Singer {name} has cancelled her tour, she said. Harrowby, 31, will rest. {name} refunds all tickets."
+    record = {"url": "https://news.example/tour", "title": f"Singer {name} cancels her tour", "body": body}
+    assert run("index", "add", "-", stdin=json.dumps(record).encode()).returncode == 0
+    return name
+
+
+def test_the_copy_of_one_person_gets_the_takedown_of_her_last_story(run, folder, unlisted_name):
+    command = ("export", "--changes", str(folder), "--celebrity", unlisted_name)
+    run(*command)
+    run("forget", "https://news.example/tour", "--yes")
+    assert "would delete 1 of 1 stories" in run(*command).stderr
+    assert [run(*command, "--yes").returncode, run(*command).returncode] == [0, 0]
+    assert read_rows(folder / "00000002.jsonl") == [{"deleted": True, "id": story_id("https://news.example/tour")}]
+
+
+def test_a_new_copy_refuses_an_unknown_name(run, folder, small_gazetteer):
+    result = run("export", "--changes", str(folder), "--celebrity", "Isolde Harrowby", "--yes")
+    assert (result.returncode, "unknown celebrity" in result.stderr) == (1, True)
+
+
+def test_python_yields_the_takedown_of_a_last_story_but_deletes_nothing_for_a_wrong_name(run, unlisted_name):
+    with aggregator.open() as news:
+        known = {change.id: change.checksum for change in news.changes({}, celebrity=unlisted_name)}
+        with pytest.raises(UnknownPerson):
+            list(news.changes(known, celebrity="Wenna Trelawny"))
+    run("forget", "https://news.example/tour", "--yes")
+    with aggregator.open() as news:
+        changes = list(news.changes(known, celebrity=unlisted_name))
+    assert changes == [aggregator.Change(story_id("https://news.example/tour"), None, "")]
 
 
 def test_a_table_has_the_columns_of_the_export_between_deleted_and_custom(run, folder):

@@ -312,8 +312,16 @@ def test_a_leftover_fulltext_index_is_not_used(tmp_path: Path) -> None:
 
 
 @pytest.mark.usefixtures("data_dir")
-def test_a_backup_of_a_damaged_database_is_refused(config: Config, index: Index, tmp_path: Path) -> None:
-    with closing(sqlite3.connect(Path(config.index.removeprefix("embedded:"), "record.sqlite"))) as db, db:
+def test_a_backup_of_a_damaged_database_is_refused(
+    config: Config, index: Index, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def copy_pages(file: Path) -> None:  # as earlier releases did; a backup now builds the SQL indexes anew
+        with closing(sqlite3.connect(database)) as db, closing(sqlite3.connect(file)) as copy:
+            db.backup(copy)
+
+    database = Path(config.index.removeprefix("embedded:"), "record.sqlite")
+    monkeypatch.setattr(index, "copy_to", copy_pages)
+    with closing(sqlite3.connect(database)) as db, db:
         db.execute("PRAGMA writable_schema = ON")
         db.execute("UPDATE sqlite_master SET sql = replace(sql, '(site)', '(id)') WHERE name = 'stories_by_site'")
     backup = create_backup(index, config, tmp_path / "desk #2", NOW)
