@@ -153,6 +153,36 @@ def test_a_login_wall_on_most_pages_opens_an_incident(index: Index) -> None:
     assert [incident.cause for incident in check_health(index, NOW + HOUR).resolved] == ["paywall"]
 
 
+@pytest.mark.parametrize(
+    ("fault", "detail"),
+    [
+        ({"body_doubt": "misread"}, "3 pages print more of their story than is extracted"),
+        ({"body": "All rights are reserved."}, "3 stories with different headlines have the same text"),
+    ],
+)
+def test_wrong_texts_open_an_incident_until_they_are_repaired_or_old(index: Index, fault: dict, detail: str) -> None:
+    stories = [replace(story, title=story.id) for story in make_aged_stories(*HOURLY[:20])]
+
+    def store_wrong_texts(count: int) -> None:
+        index.put([*(replace(story, **fault) for story in stories[:count]), *stories[count:]])
+
+    store_wrong_texts(2)
+    assert check_health(index, NOW).opened == ()
+    store_wrong_texts(3)
+    assert [(incident.cause, incident.detail) for incident in check_health(index, NOW).opened] == [("text", detail)]
+    assert check_health(index, NOW + 14 * DAY).resolved == ()
+    assert [incident.cause for incident in check_health(index, NOW + 16 * DAY).resolved] == ["text"]
+    check_health(index, NOW)
+    store_wrong_texts(2)
+    assert [incident.cause for incident in check_health(index, NOW).resolved] == ["text"]
+
+
+def test_a_few_equal_texts_among_many_stories_open_no_incident(index: Index) -> None:
+    stories = make_aged_stories(*(HOUR / 4 * n for n in range(40)))
+    index.put([*(replace(story, title=story.id, body="Watch the video.") for story in stories[:3]), *stories[3:]])
+    assert check_health(index, NOW).opened == ()
+
+
 def test_saving_an_incident_fails_if_another_process_changed_it(index: Index) -> None:
     record_crawls(index, make_failing_crawl("tls"), make_failing_crawl("tls"))
     (opened,) = check_health(index, NOW).opened
