@@ -35,6 +35,11 @@ def record_brief(story: Story, is_brief: bool) -> Story:
     return _with_last_fetch(story, replace(last_fetch(story), is_brief=is_brief))
 
 
+def record_misread(story: Story, is_misread: bool) -> Story:
+    """Return the story with `is_misread` in its fetch."""
+    return _with_last_fetch(story, replace(last_fetch(story), is_misread=is_misread))
+
+
 def page_url(story: Story) -> str:
     """Return the URL at which the story was last fetched."""
     return last_fetch(story).page_url or story.url
