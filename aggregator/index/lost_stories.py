@@ -10,6 +10,7 @@ from aggregator.index.problem import IndexProblem
 from aggregator.utils.store.entries import KeyValueStore, update_entry
 
 LOSS_ENTRY = ("lost", "stories")  # kind and key
+STORIES_WERE_DELETED = "the index of stories was deleted"
 LOSS_ADVICE = "run `aggregator replay --all` to restore the stories that the archive has"
 
 
@@ -25,7 +26,7 @@ def find_loss(store: KeyValueStore) -> IndexProblem | None:
     if entry is None:
         return None
     noticed = datetime.fromisoformat(entry.value["noticed"])
-    description = f"the index of stories was deleted before {noticed:%Y-%m-%d %H:%M:%S} UTC"
+    description = f"{STORIES_WERE_DELETED} before {noticed:%Y-%m-%d %H:%M:%S} UTC"
     return IndexProblem(f"{description}, and crawls don't bring its stories back", LOSS_ADVICE)
 
 

@@ -17,6 +17,7 @@ from aggregator.index.copying import CopySteps
 from aggregator.index.lost_stories import record_loss
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.operations.backup import create_backup, restoring
+from aggregator.operations.health.notifications import check_and_notify
 from tests.support.backends import fill_index
 from tests.support.backups import NOW
 from tests.support.stories import make_story
@@ -60,6 +61,19 @@ def fail(*_):
 def test_doctor_reports_it(run, advice):
     result = run("doctor")
     assert (result.returncode, advice in " ".join(result.stdout.split())) == (1, True)
+
+
+def test_health_opens_an_incident(run, advice):
+    result = run("health", "--format", "json")
+    assert "index" in [incident["cause"] for incident in result.records]
+    assert (result.returncode, advice in result.stderr) == (3, True)
+
+
+def test_the_job_tells_the_operator(index, advice, data_dir):
+    config = Config.load().model_copy(update={"health_channel": f"file:{data_dir / 'told'}"})
+    check_and_notify(index, config, NOW)
+    (message,) = (data_dir / "told").rglob("*.jsonl")
+    assert (advice if "replay" in advice else "`aggregator doctor`") in message.read_text(encoding="utf-8")
 
 
 def test_no_day_is_complete(run, advice, monkeypatch):
