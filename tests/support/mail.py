@@ -86,13 +86,14 @@ class Mailbox:
 
 @contextmanager
 def run_mail_server(
-    folder: Path, *, implicit: bool = False, plain: bool = False, without: Sequence[str] = ()
+    folder: Path, *, implicit: bool = False, plain: bool = False, without: Sequence[str] = (), tls=None
 ) -> Iterator[Mailbox]:
     """Run a server with a self-signed certificate, which requires STARTTLS by default.
 
     implicit: use TLS from the first byte. plain: offer no TLS. without: login mechanisms to disable.
+    tls: another server context, and the certificate of its authority.
     """
-    context, certificate = make_tls_context()
+    context, certificate = tls or make_tls_context()
     ca = folder / "ca.pem"
     ca.write_bytes(certificate)
     mailbox = Mailbox(_find_free_port(), ca)
