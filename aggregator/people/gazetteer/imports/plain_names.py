@@ -15,6 +15,11 @@ def has_nickname(name: str) -> bool:
     return _NICKNAME.search(name) is not None
 
 
+def find_nicknames(name: str) -> list[str]:
+    """Return the parts of the name that are in quotation marks or parentheses, without those."""
+    return [marked[1:-1] for marked in _NICKNAME.findall(name)]
+
+
 def is_honour(word: str) -> bool:
     """Return whether a word is an honour that follows a name."""
     return word in _HONOURS["after"]

@@ -65,6 +65,27 @@ def test_a_shipped_person_is_not_added_twice(tmp_path):
     assert (report.added, roster.plan.joined) == (0, (person.id,))
 
 
+@pytest.mark.parametrize("nickname", ['"Pip"', "(Pip)", "‘Big Pip’"])
+def test_a_nickname_tells_a_client_from_a_shipped_person(tmp_path, nickname):
+    person = find_shipped_person()
+    typed = person.name.replace(" ", f" {nickname} ", 1)
+    report, roster = import_names(tmp_path, [typed])
+    gazetteer = load(tmp_path / "people.toml")
+    assert report.added == 1
+    assert roster.plan.joined == tuple(each.id for each in gazetteer.find(typed)) != (person.id,)
+    assert [each.id for each in gazetteer.find(person.name)] == [person.id]
+
+
+@pytest.mark.parametrize("alias", ["The Pip", "The Pip {surname}"])
+def test_a_shipped_person_who_has_the_nickname_is_not_added_twice(tmp_path, alias):
+    person = find_shipped_person()
+    alias = alias.format(surname=person.name.split()[-1])
+    import_names(tmp_path, [person.name, alias], header=("Name", "Other names"))
+    report, roster = import_names(tmp_path, [person.name.replace(" ", ' "The Pip" ', 1)])
+    assert report.added == 0
+    assert roster.plan.joined == ()  # the person is in the roster already
+
+
 def test_a_shipped_name_with_another_occupation_is_reported(tmp_path):
     typed = f"Sir {find_shipped_person().name}"
     report, roster = import_names(tmp_path, [typed, "chef"], header=("Name", "Occupation"))
