@@ -30,6 +30,7 @@ BODY_KEY = "articleBody"
 NAME_KEYS = ("name", "displayName", "fullName", "full_name", "display_name")
 NAME_PART_KEYS = ("givenName", "familyName")
 PICTURE_JOB = re.compile(r"photo|fotogra|illustrat", re.IGNORECASE)
+_ESCAPE_OR_QUOTE = re.compile(r'(\\.)|"')
 DECODER = json.JSONDecoder(strict=False)
 
 Node = dict[str, Any]
@@ -75,7 +76,18 @@ def article_body(node: Node) -> str:
     if not body and isinstance(updates := node.get("liveBlogUpdate"), list):
         parts = (update.get(key) for update in updates if isinstance(update, dict) for key in ("headline", BODY_KEY))
         body = "\n\n".join(filter(None, map(plain_text, parts)))
-    return body if isinstance(body, str) and len(body) < MAX_BODY_CHARS else ""
+    return _decode_again(body) if isinstance(body, str) and len(body) < MAX_BODY_CHARS else ""
+
+
+def _decode_again(text: str) -> str:
+    """Read a text that a site has escaped twice. It stays as it is unless each backslash begins an escape of JSON."""
+    if "\\" not in text:
+        return text
+    escaped = _ESCAPE_OR_QUOTE.sub(lambda match: match[1] or '\\"', text)
+    try:
+        return str(DECODER.decode(f'"{escaped}"'))
+    except ValueError:
+        return text
 
 
 def url_of(value: Any) -> str:

@@ -41,7 +41,7 @@ _ENTRY_TAG = re.compile(r"<(?:\w+:)?(?:item|entry)[\s>]", re.IGNORECASE)
 # Everything before the root element is ignored: a PHP warning, or entity declarations that would expand.
 _ROOT_TAG = re.compile(r"<(?:\w+:)?(?:rss|feed|rdf)[\s>]", re.IGNORECASE)
 _LINK_WITH_REL = r"""<(?:\w+:)?link\b(?=[^>]*\srel=["']{}["'])[^>]*\shref=["']([^"']+)"""
-_NEXT_PAGE = re.compile(_LINK_WITH_REL.format("next") + r"""|"next_url"\s*:\s*"([^"]+)""", re.IGNORECASE)
+_NEXT_PAGE = re.compile(_LINK_WITH_REL.format("next"), re.IGNORECASE)
 _PREVIOUS_ARCHIVE = re.compile(_LINK_WITH_REL.format("prev-archive"), re.IGNORECASE)
 _SUMMARY_TAG = re.compile(r"<(?:description|summary|content|content:encoded)[\s>]")
 _NEW_FEED_URL = re.compile(r"<itunes:new-feed-url[^>]*>\s*(?:<!\[CDATA\[)?\s*([^<\]\s]+)", re.IGNORECASE)
@@ -102,7 +102,14 @@ def _decode_feed(body: bytes, url: str, content_type: str) -> str:
 
 def next_page_url(body: bytes, url: str) -> str | None:
     """The page of the feed with older stories (RFC 5005 or JSON Feed), if there is one."""
-    return _find_link(_NEXT_PAGE, body, url)
+    text = body.decode("utf-8", "replace").lstrip(_BOM_AND_SPACE)
+    if not text.startswith("{"):
+        return _find_link(_NEXT_PAGE, body, url)
+    try:
+        next_url = json.loads(text).get("next_url")
+    except ValueError, RecursionError:
+        return None
+    return absolute_url(strip_credentials(next_url), url) if next_url and isinstance(next_url, str) else None
 
 
 def previous_archive_url(body: bytes, url: str) -> str | None:
@@ -114,7 +121,7 @@ def _find_link(pattern: re.Pattern[str], body: bytes, url: str) -> str | None:
     match = pattern.search(body.decode("utf-8", "replace"))
     if match is None:
         return None
-    return absolute_url(strip_credentials(unescape(match[1] or match[2].replace("\\/", "/"))), url)
+    return absolute_url(strip_credentials(unescape(match[1])), url)
 
 
 def new_feed_url(body: bytes, url: str) -> str | None:

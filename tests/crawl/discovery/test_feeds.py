@@ -264,11 +264,17 @@ def test_a_json_item_uses_its_id_and_not_its_external_url() -> None:
         b'<feed><link href="/feed?page=2&amp;x=1" rel="next"/></feed>',
         b"""<rss><atom:link type='text/xml' rel='next' href='feed?page=2&amp;x=1'/></rss>""",
         b'{"next_url": "https:\\/\\/www.example.com\\/feed?page=2&x=1"}',
+        b'\xef\xbb\xbf {"items": [{"next_url": "/other"}], "next_url": "/feed?page=2\\u0026x=1"}',
     ],
 )
 def test_the_page_with_older_stories_is_found(feed: bytes) -> None:
     assert next_page_url(feed, "https://www.example.com/feed") == "https://www.example.com/feed?page=2&x=1"
     assert next_page_url(feed.replace(b"next", b"prev"), URL) is None
+
+
+@pytest.mark.parametrize("feed", [b'{"next_url": null}', b'{"next_url": ""}', b'{"next_url": 2}', b'{"next_url": "/'])
+def test_a_json_feed_without_a_valid_next_url_ends(feed: bytes) -> None:
+    assert next_page_url(feed, URL) is None
 
 
 def test_a_gzipped_feed_is_read() -> None:
