@@ -181,6 +181,16 @@ def test_one_author_stays_as_written(name: str) -> None:
     assert parse_authors(name) == (name,)
 
 
+@pytest.mark.parametrize(
+    "address",
+    ["https://www.social.example/GlintGossip", "social.example/ada.lind", "www.glint.example", "desk@glint.example"],
+)
+def test_an_address_is_no_author(address: str) -> None:
+    assert parse_authors(address) == ()
+    assert parse_authors([address, "Ada Lind"]) == ("Ada Lind",)
+    assert parse_authors(f"Ada Lind, {address}") == ("Ada Lind",)
+
+
 @pytest.mark.parametrize("missing", ["N/A", "[]", "nan", "NULL", float("nan")])
 def test_a_missing_value_marker_is_treated_as_empty(missing: object) -> None:
     optional = dict.fromkeys(("authors", "published", "section", "image", "site", "body"), missing)

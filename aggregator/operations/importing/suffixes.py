@@ -15,7 +15,6 @@ from aggregator.utils.urls import site_of
 
 MAX_TITLE_CHARS = 2_000  # a longer one is a whole article in the wrong column
 MAX_SUFFIX_CHARS = 150
-MAX_SITE_WORDS = 8
 
 _SEPARATOR = re.compile(r" [-–—|] ")
 _MORE_LABEL = re.compile(r"Read [Mm]ore[.…]{0,3}\Z")
@@ -75,7 +74,9 @@ def clean_body(body: str, story: Story) -> str:
 def _strip_plain_footer(text: str, title: str) -> str:
     """Remove WordPress's footer from a summary that was saved without its markup, so that only its words show it."""
     summary, footer, site = text.rpartition(f"The post {title} appeared first on")
-    if not footer or len(site.split()) > MAX_SITE_WORDS or "\n" in site:
+    if not footer or "\n" in site:
+        return text
+    if not summary.strip() and ". " in site:  # a site may put this line before its text
         return text
     return _MORE_LABEL.sub("", summary.rstrip()).rstrip()
 

@@ -17,6 +17,7 @@ from lxml import html
 from aggregator.errors import BadInput
 from aggregator.pipeline.text_nodes import join_text_nodes
 from aggregator.reading.byline.authors import parse_names
+from aggregator.reading.byline.prefixes import BARE_URL, EMAIL_HANDLE_OR_SMILEY
 from aggregator.reading.markup.blocks import text_blocks
 from aggregator.reading.markup.brackets import escape_bracketed_words, remove_tags
 from aggregator.utils.languages import language_code
@@ -36,6 +37,7 @@ _HTML_TAG = re.compile(
 )
 _ENTITY = re.compile(r"&(?:#[0-9]{1,7};|#[xX][0-9a-fA-F]{1,6};|(?P<name>[a-zA-Z0-9]{2,31};))")
 _SCHEME = re.compile(r"[a-z][a-z0-9+]*://", re.IGNORECASE)
+_WEB_ADDRESS = re.compile(r"https?://[^\s,)]+", re.IGNORECASE)
 _WORD = re.compile(r"[^\s_(.,;/-]+")
 _UNDETERMINED_LANGUAGES = ("und", "mul", "zxx")  # ISO 639 codes that name no language
 
@@ -131,15 +133,23 @@ def parse_url(text: str) -> str:
 def parse_authors(value: object) -> tuple[str, ...]:
     """Return the names in a list, in a list that was written as text, or in a byline such as "By Ada Lind and Ben Ode".
 
-    Each name is returned once. A number is left out, because it is the id of a user.
+    Each name is returned once. A number is left out, because it is the id of a user, and so is an address.
     """
     text = str(value or "").strip()
     candidates = value if isinstance(value, list) else _parse_list(text)
     if candidates is None:
         candidates = list(_parse_bylines(text))
     texts = [str(candidate).strip() for candidate in candidates if not is_missing(candidate)]
-    names = [name for name in texts if name and parse_integer(name) is None]
+    names = [name for name in texts if name and parse_integer(name) is None and not _is_address(name)]
     return tuple(dict.fromkeys(names))
+
+
+def _is_address(text: str) -> bool:
+    """Return whether a text is only a URL, an e-mail address or a handle. A bare domain may be an outlet's name."""
+    if " " in text:
+        return False
+    is_url = text.lower().startswith("www.") or _SCHEME.match(text) or BARE_URL.match(text)
+    return bool(is_url or EMAIL_HANDLE_OR_SMILEY.fullmatch(text))
 
 
 def parse_language(value: object) -> str | None:
@@ -167,7 +177,7 @@ def _is_link(value: object) -> bool:
 def _parse_bylines(text: str) -> Iterator[str]:
     """Yield the names in bylines that semicolons separate. A byline in which no name is recognised is yielded whole."""
     for part in text.split(";"):
-        byline = part.strip()
+        byline = _WEB_ADDRESS.sub("", part).strip()
         if not is_missing(byline):
             yield from parse_names(byline) or (byline,)
 

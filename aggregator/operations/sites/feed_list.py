@@ -1,6 +1,7 @@
 """Reads feed URLs from OPML, a table, a bookmarks file, or a text file with one URL per line."""
 
 import re
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import NamedTuple
@@ -20,6 +21,7 @@ from aggregator.operations.sites.url_input import NamedUrl, find_urls
 from aggregator.utils import tables, workbook
 from aggregator.utils.encodings import detect_encoding
 from aggregator.utils.sheets import describe_unread_sheets, has_text
+from aggregator.utils.urls import site_of
 
 FEED_HEADERS = ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom")  # these say that a URL is a feed
 COLUMNS = {  # the accepted headers of each column
@@ -76,7 +78,7 @@ def _read_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]
         has_urls = any(next(find_urls(line), None) for _, line in lines)
         if not has_urls:
             raise
-        yield from _text_entries(lines)
+        yield from _without_keys(list(_text_entries(lines)))
 
 
 def _table_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]:
@@ -101,6 +103,19 @@ def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:
             yield _Entry(line_number, line, None)
         for link in feed_links or links:
             yield _Entry(line_number, line, link, is_feed_title=is_markup)
+
+
+def _without_keys(entries: list[_Entry]) -> Iterator[_Entry]:
+    """Remove each name that stands beside the URLs of several sites. It is a key of the file, as in JSON or YAML."""
+    sites: dict[str, set[str]] = defaultdict(set)  # by name
+    for entry in entries:
+        if entry.link:
+            sites[entry.link.name].add(site_of(entry.link.url))
+    for entry in entries:
+        if entry.link and len(sites[entry.link.name]) > 1:
+            yield entry._replace(link=NamedUrl(entry.link.url))
+        else:
+            yield entry
 
 
 def _read_lines(path: Path, warn: Callable[[str], object]) -> list[tuple[int, str]]:

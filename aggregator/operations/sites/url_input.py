@@ -28,7 +28,9 @@ _LIST_MARKER = re.compile(r"^\W*(?:\d{1,3}[.)]\s+)?\W*")  # a number or a bullet
 _SEPARATOR = re.compile(r"^\s*(?:[-–—:|,;]|\t)")  # between a URL and the name that follows it
 _LINK_TEXT = re.compile(r">([^<>]+)</a\b", re.IGNORECASE)
 _NEWSBOAT_TITLE = re.compile(r'"~([^"]*)"|~([\w-]+)')  # follows the URL in Newsboat's list of feeds
-_CODE_CHARACTER = re.compile(r"[<>{}=]")
+_CODE_CHARACTER = re.compile(r"""[<>{}=]|["']\s*:""")
+# The key of a URL in JSON or YAML, such as "xmlUrl" or "rss_link", alone or after other fields.
+_URL_KEY = re.compile(r"(?:^|, )(?:(?:feed|rss|atom|xml|html|site)[ _-]?)?(?:url|uri|href|link|feed|rss|atom)s?$", re.I)
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +91,6 @@ def _find_name(before: str, after: str) -> str:
     name = _LIST_MARKER.sub("", before).rstrip(" \t-–—:|,;[](<\"“”„«'*_")
     if not name and _SEPARATOR.match(after):
         name = _LIST_MARKER.sub("", after).rstrip(' \t|,;"”')
-    if _CODE_CHARACTER.search(name) or _FULL_URL.search(name):
+    if _CODE_CHARACTER.search(name) or _URL_KEY.search(name) or _FULL_URL.search(name):
         return ""
     return " ".join(name.split())

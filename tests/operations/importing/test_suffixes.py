@@ -119,6 +119,7 @@ def test_a_name_that_was_cut_comes_back_without_an_edit(index, tmp_path, monkeyp
 LINK = f'<a href="{RECORD["url"]}">'
 SUMMARIES = [
     f"{BODY} Read More... The post {TITLE} appeared first on Ada Lind.",
+    f"{BODY} The post {TITLE} appeared first on Glint - Stars. Stage & Screen Gossip, Pictures, and More .",
     BODY.replace("…", "&hellip;"),
     BODY.replace("…", "&#8230;"),
     f"{BODY}\nThe post {TITLE} appeared first on The Tattler.",
@@ -167,3 +168,8 @@ def test_a_last_sentence_with_the_headline_and_the_outlet_stays(layout):
     sentence = "A rep for Tamsin Orrery denied the claim to Tattler."
     record = {"url": "https://tattler.example/news/1", "title": "Tamsin Orrery", "body": layout.format(sentence)}
     assert parse_story(record, "tattler", NOON).body.endswith(sentence)
+
+
+def test_the_text_after_a_footer_that_stands_first_stays():
+    text = f"The post {TITLE} appeared first on Glint. {BODY}"
+    assert parse_story(RECORD | {"title": TITLE, "content": text}, "", NOON).body == text

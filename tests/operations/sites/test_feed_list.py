@@ -1,5 +1,6 @@
 """Reading lists of feeds from text, CSV and bookmark files."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -104,3 +105,23 @@ def test_feeds_differ_by_a_parameter_that_may_choose_them(tmp_path: Path, name: 
     lines = (f"https://quay.example/rss?{name}={desk}\n" for desk in ("royals", "music", "royals"))
     (tmp_path / "feeds.txt").write_text("".join(lines), encoding="utf-8")
     assert len(read_feed_list(tmp_path / "feeds.txt", lambda message: None)) == count
+
+
+QUAY, PORT = "https://quay.example/feed", "https://port.example/rss"
+
+
+@pytest.mark.parametrize(
+    ("text", "titles"),
+    [
+        (json.dumps([{"name": "Quay", "url": QUAY}], indent=2), [""]),
+        (json.dumps([{"quelle": QUAY}, {"quelle": PORT}], indent=2), ["", ""]),
+        (json.dumps([{"name": "Quay", "endpoint": QUAY}, {"name": "Port", "endpoint": PORT}]), ["", ""]),
+        (f"feeds:\n  - name: Quay\n    feed_url: {QUAY}\n", [""]),
+        (f"- {{name: Quay, xmlUrl: {QUAY} }}\n", [""]),
+        (json.dumps({"The Quay": QUAY, "Portfeed": PORT}, indent=2), ["The Quay", "Portfeed"]),
+        (f"Quay: {QUAY}\nQuay: {QUAY}/music\n", ["Quay", "Quay"]),
+    ],
+)
+def test_no_outlet_is_named_after_a_key_of_the_file(tmp_path: Path, text: str, titles: list[str]) -> None:
+    (tmp_path / "feeds").write_text(text)
+    assert [entry.title for entry in read_feed_list(tmp_path / "feeds", lambda message: None)] == titles
