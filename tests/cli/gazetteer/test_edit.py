@@ -50,6 +50,12 @@ def test_the_stories_of_a_retired_person_are_still_found(run: CliRunner, populat
     assert run("people", "tag", stdin=line.encode()).records[0]["celebrities"] == []
 
 
+def test_retiring_an_unlisted_name_points_to_reject(run: CliRunner) -> None:
+    result = run("people", "retire", "Beacon Hill")
+    assert result.returncode == 1
+    assert "run `aggregator people reject 'Beacon Hill'`" in result.stderr
+
+
 def test_split_turns_an_alias_into_a_new_person(run: CliRunner) -> None:
     assert run("people", "split", "the merrow", "Merry Odalys", "--occupation", "dancer").returncode == 0
     assert "merry-odalys" in run("people", "find", "merry odalys").stdout
