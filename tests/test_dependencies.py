@@ -24,6 +24,7 @@ ALLOWED_IMPORTERS = {
         "crawl.discovery",
         "crawl.launch",
         "crawl.pages",
+        "crawl.site_selectors",
         "crawl.specs.loading",
         "demo.spiders",
         "fetch",

@@ -1,6 +1,6 @@
 """Tells a changed selector from an outlet's edit, if a spider has set the title or the body of a story.
 
-The callback cannot be run again on an archived page. So two pages are compared without the spider's values. Unless
+An archived page has the values of its time's selectors. So two pages are compared without the spider's values. Unless
 they differ then, the change between their texts is "unverified". If they are the same, the new text also replaces the
 old one where it would otherwise be taken for a teaser or an error notice. Only identical pages allow a teaser to
 replace a text that the spider had selected, because the spider may have read a part that extraction doesn't see.
@@ -31,12 +31,14 @@ _Comparison = Literal["identical", "same", "different", "unknown"]
 async def mark_selector_changes(stored: Story, item: Item, pool: ReaderPool, archive_dir: Path) -> Story:
     """Return the item's story with corrected `fetches` on both sides of each change that may be a selector's."""
     story = item.read
+    story = _with_present_source(story, item.to_fetch())
     fetches = {fetch.at: fetch for fetch in (item.to_fetch(), *stored.fetches, *story.fetches)}
+    fetches[story.fetched] = _with_source_of(fetches[story.fetched], item.to_fetch())
     if not any(fetch.source == SPIDER for fetch in fetches.values()):
         return story
     fetches[story.fetched] = replace(fetches[story.fetched], text_hash=story.text_hash)
     unverified_times = {fetch.at for fetch in stored.fetches if fetch.is_unverified}
-    is_new_fetch = all(fetch.at != story.fetched for fetch in stored.fetches)
+    stored_hashes = {fetch.at: fetch.text_hash for fetch in stored.fetches}
     texts = {text.text_hash: text for text in (*all_revisions(stored), as_revision(story))}
 
     async def load_page(fetch: Fetch) -> Page | None:
@@ -52,15 +54,30 @@ async def mark_selector_changes(stored: Story, item: Item, pool: ReaderPool, arc
         if SPIDER not in (first.source, earlier.source, later.source):
             continue
         is_unverified = earlier.at in unverified_times  # as it was decided when the second of the two came
-        if is_new_fetch and story.fetched in (earlier.at, later.at):
+        old_hashes = stored_hashes.get(earlier.at), stored_hashes.get(later.at)
+        if old_hashes != (earlier.text_hash, later.text_hash):  # one of the two is new, or now gives another text
             comparison = await _compare_pages(await load_page(first), await load_page(later), pool)
-            is_unverified = comparison != "different"
-            is_loss = first.source == SPIDER and is_substitute(texts.get(later.text_hash), texts.get(first.text_hash))
-            is_proven = comparison == "identical" or (comparison == "same" and not is_loss)
-            corrected[later.at] = replace(later, is_selector_change=is_proven)
+            was_decided = None not in old_hashes and len(set(old_hashes)) == 2
+            if comparison != "unknown" or not was_decided:
+                is_unverified = comparison != "different"
+                is_teaser = is_substitute(texts.get(later.text_hash), texts.get(first.text_hash))
+                is_loss = first.source == SPIDER and is_teaser
+                is_proven = comparison == "identical" or (comparison == "same" and not is_loss)
+                corrected[later.at] = replace(later, is_selector_change=is_proven)
         if is_unverified:
             corrected[earlier.at] = replace(corrected.get(earlier.at, earlier), is_unverified=True)
     return replace(story, fetches=tuple(corrected.values()))
+
+
+def _with_present_source(story: Story, present: Fetch) -> Story:
+    """Return a replayed story whose stored fetch says whether a selector gives its text now."""
+    fetches = (_with_source_of(fetch, present) if fetch.at == present.at else fetch for fetch in story.fetches)
+    return replace(story, fetches=tuple(fetches))
+
+
+def _with_source_of(fetch: Fetch, present: Fetch) -> Fetch:
+    """`replay --reselect` may have given a page the values of a selector, or taken them away."""
+    return replace(fetch, source=present.source) if {fetch.source, present.source} == {"", SPIDER} else fetch
 
 
 async def _compare_pages(first: Page | None, second: Page | None, pool: ReaderPool) -> _Comparison:

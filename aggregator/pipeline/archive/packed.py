@@ -9,7 +9,7 @@ import mmap
 import os
 import struct
 import sys
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from compression import zstd
 from dataclasses import dataclass
 from datetime import datetime
@@ -43,6 +43,7 @@ class TableRow(NamedTuple):
 
 
 PackedRecord = tuple[TableRow, bytes]
+RecordEdit = Callable[[bytes], bytes] | None  # gives the record that replaces an uncompressed one; None removes it
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +63,15 @@ def write_records(file: BinaryIO, records: Iterable[PackedRecord]) -> None:
         frame = b"".join(compressor.compress(data) for _, data in group) + compressor.flush()
         table = zstd.compress(msgspec.json.encode((len(frame), [row for row, _ in group])), options=ZSTD_OPTIONS)
         file.writelines((TABLE_HEAD.pack(MAGIC, len(table)), table, frame))
+
+
+def _edit_records(records: Iterable[PackedRecord], edits: Mapping[int, RecordEdit]) -> Iterator[PackedRecord]:
+    for row, data in records:
+        if row.position not in edits:
+            yield row, data
+        elif edit := edits[row.position]:
+            edited = edit(data)
+            yield row._replace(size_bytes=len(edited)), edited
 
 
 def copy_range(source: BinaryIO, target: BinaryIO, start: int, end: int = sys.maxsize) -> None:
@@ -99,15 +109,15 @@ class PackedReader:
         for group in group_by_size(rows, lambda row: row.size_bytes, MAX_SORT_BYTES):
             yield from sorted(self.read(group))
 
-    def copy_to(self, target: BinaryIO, positions: Container[int]) -> None:
-        """Copy the records at these positions, and all that is damaged. Only changed frames are compressed again."""
+    def copy_to(self, target: BinaryIO, edits: Mapping[int, RecordEdit]) -> None:
+        """Copy the file with these edits, by position. Only changed frames are compressed again, and damage stays."""
         offset = 0
         for frame in tuple(self._frames):
-            if all(row.position in positions for row in frame.rows):
+            if not any(row.position in edits for row in frame.rows):
                 continue
             if records := self._read_frame(frame, set(frame.rows)):
                 copy_range(self._file, target, offset, frame.table_start)
-                write_records(target, ((row, data) for row, data in records if row.position in positions))
+                write_records(target, _edit_records(records, edits))
                 offset = frame.end
         copy_range(self._file, target, offset)
 

@@ -2,16 +2,14 @@
 
 import logging
 import zlib
-from collections.abc import Callable, Iterator, Set
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO
 
-from aggregator.errors import ArchiveFull
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.archive.packed import PackedReader, copy_range
 from aggregator.pipeline.archive.record_format import DAMAGE_ERRORS, GZIP_WBITS, parse_pages
-from aggregator.pipeline.archive.rewriting import REMOVAL_SUFFIX, write_atomically
+from aggregator.pipeline.archive.rewriting import REMOVAL_SUFFIX, rewrite_records
 from aggregator.pipeline.archive.runs import ArchivedPage
 from aggregator.utils.file_locks import open_exclusive
 from aggregator.utils.files import flush_to_disk
@@ -19,7 +17,6 @@ from aggregator.utils.files import flush_to_disk
 log = logging.getLogger(__name__)
 SUFFIX = REMOVAL_SUFFIX  # of the temporary copy that will replace a file
 PageFilter = Callable[[ArchivedPage], bool]
-_Ranges = Set[tuple[int, int]]
 
 
 def remove_pages(path: Path, is_unwanted: PageFilter, damage: list[int] | None = None) -> int:
@@ -50,7 +47,7 @@ def _remove_from_locked_file(path: Path, file: BinaryIO, is_unwanted: PageFilter
     if not unwanted:
         return 0
     if wanted or damage:
-        _rewrite(path, file, wanted, unwanted)
+        rewrite_records(path, file, dict.fromkeys(unwanted))
     else:
         path.unlink()
         flush_to_disk(path.parent)
@@ -70,20 +67,3 @@ def _read_all(path: Path, file: BinaryIO, damage: list[int]) -> Iterator[Archive
             ((page, error),) = parse_pages(zlib.decompressobj(GZIP_WBITS).decompress(file.read()))
             damage.clear()
             yield ArchivedPage(page, error, end, file.tell())
-
-
-def _rewrite(path: Path, file: BinaryIO, wanted: _Ranges, unwanted: _Ranges) -> None:
-    try:
-        with write_atomically(path, SUFFIX) as copy:
-            if runs.is_packed(path):
-                PackedReader(file).copy_to(copy, {start for start, _ in wanted})
-                return
-            offset = 0
-            for start, end in sorted(unwanted):
-                copy_range(file, copy, offset, start)
-                offset = end
-            copy_range(file, copy, offset)
-    except OSError as error:
-        raise ArchiveFull(
-            f"ARCHIVE_DIR: {str(path)!r} cannot be rewritten ({error.strerror}). Free some disk space and try again"
-        ) from error

@@ -1,11 +1,15 @@
 """Replaces archive files atomically, and deletes the temporary files that killed processes have left."""
 
-from collections.abc import Iterator
+import zlib
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import BinaryIO
 
+from aggregator.errors import ArchiveFull
 from aggregator.pipeline.archive import runs
+from aggregator.pipeline.archive.packed import PackedReader, RecordEdit, copy_range
+from aggregator.pipeline.archive.record_format import GZIP_WBITS, compress_record
 from aggregator.utils.file_locks import lock_directory, try_lock
 from aggregator.utils.files import replace_file
 
@@ -18,6 +22,35 @@ def write_atomically(path: Path, suffix: str) -> Iterator[BinaryIO]:
     temporary = path.with_name(path.name + suffix)
     with replace_file(path, temporary=temporary), temporary.open("w+b") as file:
         yield file
+
+
+def rewrite_records(path: Path, file: BinaryIO, edits: Mapping[tuple[int, int], RecordEdit]) -> None:
+    """Replace a file with a copy in which some records are edited or removed. All else is copied byte for byte.
+
+    file: the same file, which the caller has locked. edits: by the `start` and the `end` of each record.
+    Raises ArchiveFull if the copy cannot be written; the file is then unchanged.
+    """
+    try:
+        with write_atomically(path, REMOVAL_SUFFIX) as copy:
+            if runs.is_packed(path):
+                PackedReader(file).copy_to(copy, {start: edit for (start, _), edit in edits.items()})
+            else:
+                _copy_gzip_file(file, copy, edits)
+    except OSError as error:
+        raise ArchiveFull(
+            f"ARCHIVE_DIR: {str(path)!r} cannot be rewritten ({error.strerror}). Free some disk space and try again"
+        ) from error
+
+
+def _copy_gzip_file(file: BinaryIO, copy: BinaryIO, edits: Mapping[tuple[int, int], RecordEdit]) -> None:
+    offset = 0
+    for start, end in sorted(edits):
+        copy_range(file, copy, offset, start)
+        if edit := edits[start, end]:
+            record = zlib.decompress(file.read(end - start), GZIP_WBITS)
+            copy.write(compress_record(edit(record)))
+        offset = end
+    copy_range(file, copy, offset)
 
 
 def delete_leftovers(folder: Path) -> None:

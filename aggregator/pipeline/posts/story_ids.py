@@ -328,6 +328,8 @@ def _is_error_notice(story: Story, stored: Story, headline: Headline | None) -> 
         return False
     if last_fetch(story).is_selector_change:
         return False
+    if any(fetch.at == story.fetched and fetch.source == SPIDER for fetch in stored.fetches):
+        return False  # the page was accepted when it was fetched, and its selectors may have been corrected since
     return same_post.term_similarity(story, stored) < UNRELATED and not _may_share_url(story, stored)
 
 
