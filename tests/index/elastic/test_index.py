@@ -347,3 +347,22 @@ def test_a_disk_watermark_block_is_reported_as_a_full_disk(new_index: ElasticInd
         new_index.put([make_story("a")])
     request_json(f"{server}/{name}-v{SCHEMA}/_settings", "PUT", dict.fromkeys(block))
     assert new_index.put([make_story("a")])
+
+
+def test_an_index_without_indexed_addresses_says_that_it_needs_a_migration(new_address: str) -> None:
+    server, _, name = new_address.rpartition("/")
+    old_mapping = mapping("stories") | {"_meta": {"schema": 12}}
+    old_mapping["properties"] = old_mapping["properties"] | {
+        "url": {"type": "keyword", "index": False, "doc_values": False}
+    }
+    aliases = {name: {}, f"{name}-write": {"is_write_index": True}}
+    request_json(
+        f"{server}/{name}-v12", "PUT", {"aliases": aliases, "mappings": old_mapping, "settings": settings(1, 0)}
+    )
+    index = ElasticIndex(new_address)
+    index.put([make_story()])
+    index.refresh()
+    with pytest.raises(BadInput, match="aggregator index migrate"):
+        index.search(Search(Exact("url", "/partners/*")))
+    with pytest.raises(BadInput, match="aggregator index migrate"):
+        list(index.scan(Exact("url", "/partners/*")))
