@@ -9,6 +9,7 @@ from functools import partial
 from aggregator.crawl.discovery.recorder import DiscoveredStory
 from aggregator.crawl.discovery.site import Site
 from aggregator.crawl.discovery.sources import Discovery
+from aggregator.crawl.pages.excluded_pages import ExcludedPages, is_excluded
 from aggregator.crawl.pages.refetching import find_pages_to_refetch, find_recent_pages
 from aggregator.model import PageRecord
 from aggregator.pipeline import recheck
@@ -56,10 +57,21 @@ class DuePages:
             counts.is_again = True
             listed = {url: story.record for url, story in self._found.items()}
             self._due |= await asyncio.to_thread(find_recent_pages, self._run, self._spider.name, listed)
+        excluded_urls = {url for url, record in self._due.items() if is_excluded(self._spider, record, self._found)}
+        if excluded_urls or self._run.again:
+            await asyncio.to_thread(self._retire_excluded_pages, counts)
+        self._due = {url: record for url, record in self._due.items() if url not in excluded_urls}
         counts.discovered += len(self._due.keys() | self._found.keys())
         counts.not_due += len(self._found.keys() - self._due.keys())
         records = _sort_by_urgency(self._due.values(), self._found)
         return sorted(records, key=lambda record: record.url not in due_urls)
+
+    def _retire_excluded_pages(self, counts: CrawlCounts) -> None:
+        """End the rechecks of all pages that the spec excludes. Their stories are counted, and stay as they are."""
+        excluded = ExcludedPages(self._spider, self._run.index, self._found)
+        notice = excluded.describe()
+        excluded.end_rechecks()
+        counts.notice = "; ".join(filter(None, (counts.notice, notice)))
 
 
 def _may_need_entry(record: PageRecord) -> bool:
