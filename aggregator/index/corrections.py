@@ -4,7 +4,7 @@ The second copy outlives the story. Both backends apply it when the story is sto
 follows the restore of a backup.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -15,6 +15,9 @@ from aggregator.revisions.corrections import with_corrections
 from aggregator.utils.store.entries import StoreEntry, update_entry
 
 KIND = "correction"  # of the entries in the key-value store, which are under the id of the story
+BULK_COUNT = "count"  # in the log, the detail that only a correction of many stories has: their number
+
+CorrectionsEdit = Callable[[tuple[Correction, ...]], tuple[Correction, ...]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,11 +45,37 @@ def load_decisions(index: Index, story_id: str) -> EditorDecisions:
 
 
 def add_correction(index: Index, story_id: str, correction: Correction) -> None:
-    _edit_corrections(index, story_id, lambda corrections: (*_without(correction.id, corrections), correction))
+    add_corrections(index, {story_id: correction})
+
+
+def add_corrections(index: Index, corrections: Mapping[str, Correction]) -> None:
+    """Give each story its correction, with one write of the stories. corrections: by story id."""
+    _edit_corrections(index, {story_id: partial(_with, correction) for story_id, correction in corrections.items()})
 
 
 def remove_correction(index: Index, story_id: str, correction_id: str) -> None:
-    _edit_corrections(index, story_id, partial(_without, correction_id))
+    _edit_corrections(index, {story_id: partial(_without, correction_id)})
+
+
+def find_decided_stories(index: Index, correction_id: str) -> list[str]:
+    """Return the ids of the stories whose decisions have a correction. They may be merged or deleted by now."""
+    return [entry.key for entry in index.list_entries(KIND) if correction_id in list_correction_ids(entry)]
+
+
+def list_correction_ids(entry: StoreEntry) -> list[str]:
+    """Return the ids of the corrections in one story's decisions."""
+    return [correction["id"] for correction in entry.value.get("corrections", ())]
+
+
+def remove_from_stories(index: Index, story_ids: Sequence[str], correction_id: str) -> None:
+    """Take the first step of `remove_correction` for many stories. Their decisions stay."""
+    stored_ids = {story.id for story in index.get(story_ids) if story}
+    index.correct(sorted(stored_ids), lambda story: _without(correction_id, story.corrections))
+
+
+def remove_from_decisions(index: Index, story_ids: Iterable[str], correction_id: str) -> None:
+    """Finish `remove_from_stories`. That also covers a story that has been merged or stored again since."""
+    _edit_corrections(index, dict.fromkeys(story_ids, partial(_without, correction_id)))
 
 
 def place_stories(index: Index, events: Mapping[str, str], by: str) -> None:
@@ -76,14 +105,23 @@ def _without(correction_id: str, corrections: tuple[Correction, ...]) -> tuple[C
     return tuple(correction for correction in corrections if correction.id != correction_id)
 
 
-def _edit_corrections(
-    index: Index, story_id: str, edit: Callable[[tuple[Correction, ...]], tuple[Correction, ...]]
-) -> None:
-    _edit_decisions(index, story_id, lambda decisions: replace(decisions, corrections=edit(decisions.corrections)))
-    index.correct([story_id], lambda story: edit(story.corrections))
-    (story,) = index.get([story_id])
-    if story and story.id != story_id:  # it has been merged, perhaps just now
-        _edit_corrections(index, story.id, edit)
+def _with(correction: Correction, corrections: tuple[Correction, ...]) -> tuple[Correction, ...]:
+    return (*_without(correction.id, corrections), correction)
+
+
+def _edit_corrections(index: Index, edits: Mapping[str, CorrectionsEdit]) -> None:
+    """edits: by story id."""
+    for story_id, edit in edits.items():
+        _edit_decisions(index, story_id, partial(_apply_to_decisions, edit))
+    index.correct(list(edits), lambda story: edits[story.id](story.corrections))
+    stories = zip(edits, index.get(list(edits)), strict=True)
+    merged = {story.id: edits[story_id] for story_id, story in stories if story and story.id != story_id}
+    if merged:  # perhaps just now
+        _edit_corrections(index, merged)
+
+
+def _apply_to_decisions(edit: CorrectionsEdit, decisions: EditorDecisions) -> EditorDecisions:
+    return replace(decisions, corrections=edit(decisions.corrections))
 
 
 def _edit_decisions(index: Index, story_id: str, edit: Callable[[EditorDecisions], EditorDecisions]) -> None:

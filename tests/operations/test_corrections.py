@@ -12,6 +12,7 @@ from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.retag_queue import RetagTask, add_task
 from aggregator.index.takedowns import Takedown
+from aggregator.operations.corrections.bulk_plans import plan_bulk_correction
 from aggregator.operations.corrections.corrector import Action, Corrector
 from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.operations.takedown.forget import take_down
@@ -64,6 +65,19 @@ def test_a_stored_digest_and_its_file_lose_a_hidden_story_until_it_is_shown_agai
     assert LAWSUIT.title not in path.read_text(encoding="utf-8")
     assert LAWSUIT.title not in render(digests.get_digest(NOON.date()).edition, "json")
     corrector.correct("show", LAWSUIT.id)
+    assert path.read_text(encoding="utf-8") == before
+
+
+def test_a_digest_file_follows_a_correction_of_many_stories_and_its_undo(
+    corrector: Corrector, digests: DigestService
+) -> None:
+    path = corrector.config.digest_dir / write_html(digests, NOON.date())
+    before = path.read_text(encoding="utf-8")
+    plan = plan_bulk_correction(corrector.index, [LAWSUIT], "hide", "", corrector.get_gazetteer)
+    change = corrector.write_bulk(plan, corrector.log_bulk(plan, "a test"), lambda _: None)
+    assert LAWSUIT.title not in path.read_text(encoding="utf-8")
+    corrector.undo(change.id)
+    assert LAWSUIT.title in before
     assert path.read_text(encoding="utf-8") == before
 
 

@@ -1,10 +1,11 @@
 """Keeps the rendered digests in DIGEST_DIR in line with the corrections."""
 
 import logging
-from collections.abc import Collection
+from collections.abc import Collection, Set
 from datetime import datetime
 from pathlib import Path
 
+from aggregator.clusters.dedupe.originals import read_in_chunks
 from aggregator.config import Config
 from aggregator.digest.corrections import correct_edition
 from aggregator.digest.edited_copies import save_edited_copy
@@ -30,8 +31,9 @@ def render_digests_again(config: Config, index: Index, now: datetime, story_ids:
     """
     if not story_ids:
         return []
+    story_ids = frozenset(story_ids)
     copies: list[str] = []
-    hidden_urls = {normalise_url(story.url) for story in index.get([*story_ids]) if story and story.is_hidden}
+    hidden_urls = {normalise_url(story.url) for story in read_in_chunks(index.get, [*story_ids]) if story.is_hidden}
     folder = open_digest_folder(config, index)
     for path in folder.files:
         try:
@@ -64,10 +66,9 @@ def render_corrected(config: Config, index: Index, now: datetime, source: FileSo
     return render_file(edition, source.form, config, fall_back=True, language=source.language)
 
 
-def _has_story(record: Path, story_ids: Collection[str]) -> bool:
+def _has_story(record: Path, story_ids: Set[str]) -> bool:
     """Return whether a record has one of the ids. Parsing all records would take too long."""
-    content = record.read_bytes()
-    return any(f'"{story_id}"'.encode() in content for story_id in story_ids)
+    return not story_ids.isdisjoint(record.read_text(encoding="utf-8", errors="replace").split('"'))
 
 
 def _links_to(text: str, urls: set[str]) -> bool:

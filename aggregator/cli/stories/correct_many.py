@@ -1,0 +1,94 @@
+"""`aggregator correct --query` and `--excluded`: selects many stories, shows them, and corrects them after asking."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from aggregator.cli.arguments.context import make_context
+from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message, spinner
+from aggregator.config import Config
+from aggregator.errors import BadInput
+from aggregator.index import Index
+from aggregator.index.query.nodes import Exact, Node, Not, wanted_leaves
+from aggregator.model import Story
+from aggregator.operations.corrections.bulk_plans import BulkAction, BulkPlan, PlannedStory, plan_bulk_correction
+from aggregator.operations.corrections.corrector import Corrector
+from aggregator.search.selecting import parse_selection
+from aggregator.utils.counts import pluralize
+from aggregator.utils.printable import sanitize
+lazy from aggregator.operations.sites.excluded_stories import find_excluded_stories  # imports Scrapy
+
+MAX_SHOWN_STORIES = 10  # of each kind, before the question
+SYNONYMS_NOTE = "Unlike in a search, the words of the query get no synonyms."
+
+
+def correct_many(
+    corrector: Corrector, action: BulkAction, value: str, *, query: str | None, site: str, dry_run: bool, yes: bool
+) -> None:
+    """Correct the stories that match *query*, or else those that the spec of *site* excludes."""
+    config, index = corrector.config, corrector.index
+    with spinner("finding the stories"):
+        index.refresh()
+        stories = find_excluded_stories(config, index, site) if query is None else _scan_query(config, index, query)
+        plan = plan_bulk_correction(index, stories, action, value, corrector.get_gazetteer)
+    _print_preview(plan, is_complete=dry_run)
+    if query is not None:
+        print_message(SYNONYMS_NOTE)
+    if dry_run or not plan.matches:
+        print_message("Nothing was changed.")
+        return
+    ask_confirmation(f"{sanitize(plan.describe(is_done=False))}?", yes)
+    change = corrector.log_bulk(plan, f"--excluded {site}" if query is None else f"--query {query}")
+    print_lines([change.id])  # first, so that it is known even if the command is cut off
+    with spinner("correcting the stories") as on_progress:
+        change = corrector.write_bulk(plan, change, on_progress)
+    if change.undone:
+        raise BadInput(f"{change.undone_by} has undone this correction while it was made; repeat it if you want it")
+    print_message(f"{sanitize(change.text)}\nTo take it back, run `aggregator correct --undo {change.id}`.")
+
+
+def _scan_query(config: Config, index: Index, text: str) -> Iterator[Story]:
+    query = parse_selection(text, make_context(config, index).query_lookup, index)
+    if unknown := set(_list_sites(query)).difference(index.sites()):  # a misspelt -site: would spare nothing
+        raise BadInput(f"--query names the site {min(unknown)[:80]!r}, which has no stories; see `aggregator stats`")
+    return index.scan(query)
+
+
+def _list_sites(query: Node) -> Iterator[str]:
+    """Yield the sites that a query asks for or excludes."""
+    for leaf in wanted_leaves(query):
+        if isinstance(leaf, Not):
+            yield from _list_sites(leaf.part)
+        elif isinstance(leaf, Exact) and leaf.field == "site":
+            yield leaf.value
+
+
+def _print_preview(plan: BulkPlan, *, is_complete: bool) -> None:
+    """is_complete: list all stories on stdout, instead of a few on stderr."""
+    if not plan.matches and not plan.unchanged_count:
+        print_message("No visible story is selected.")
+    groups = (
+        ("Selected", plan.matches),
+        ("Copies of these, which are corrected too", plan.copies),
+        ("Other duplicates, which searches leave out with their hidden original", plan.other_duplicates),
+    )
+    for heading, stories in groups:
+        if not stories:
+            continue
+        print_message(f"{heading}: {_count_by_site(stories)}")
+        lines = (f"{sanitize(story.url)}  {sanitize(story.title)}" for story in stories)
+        if is_complete:
+            print_lines(lines)
+            continue
+        for line in islice(lines, MAX_SHOWN_STORIES):
+            print_message(f"  {line}")
+        if len(stories) > MAX_SHOWN_STORIES:
+            print_message(f"  and {len(stories) - MAX_SHOWN_STORIES:,} more, which --dry-run lists")
+    if plan.unchanged_count:
+        print_message(f"Selected, but with nothing to correct: {pluralize(plan.unchanged_count, 'story', 'stories')}")
+
+
+def _count_by_site(stories: Sequence[PlannedStory]) -> str:
+    counts = Counter(story.site for story in stories)
+    by_site = ", ".join(f"{sanitize(site)} {count:,}" for site, count in counts.most_common())
+    return f"{pluralize(len(stories), 'story', 'stories')} ({by_site})"
