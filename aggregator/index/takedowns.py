@@ -8,7 +8,7 @@ from typing import Self
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
-from aggregator.index.post_checksums import edition_checksums, post_checksums
+from aggregator.index.post_checksums import edition_checksums, post_checksums, text_checksums
 from aggregator.model import Page, Story, from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, StoreEntry, read_entries, update_entry
 from aggregator.utils.urls import BadUrl, canonical, story_id
@@ -174,6 +174,12 @@ class TakedownCache:
             return False
         return any(checksum in self._times_by_checksum for checksum in edition_checksums(story, feed_id))
 
+    def has_text(self, story: Story) -> bool:
+        """Whether a story has the site, the minute and a long text of one that was taken down."""
+        if not self._times_by_checksum:
+            return False
+        return any(checksum in self._times_by_checksum for checksum in text_checksums(story))
+
     def _has_fetch(self, url: str, fetched: datetime) -> bool:
         return any(shared.covers(url, fetched) for shared in self._shared)
 
@@ -182,6 +188,13 @@ def load_takedowns(index: Index) -> tuple[Takedown, ...]:
     """All takedowns, including lifted ones, oldest first. Raises IndexUnavailable."""
     takedowns = map(Takedown.from_entry, index.list_entries(KIND))
     return tuple(sorted(takedowns, key=lambda takedown: (takedown.at, takedown.what)))
+
+
+def find_earlier_try(index: Index, takedown: Takedown) -> Takedown | None:
+    """Return the takedown of the same story or site that is in force, if there is one. Raises IndexUnavailable."""
+    entry = index.get_entry(KIND, takedown.key)
+    earlier = Takedown.from_entry(entry) if entry else None
+    return earlier if earlier and not earlier.lifted else None
 
 
 def load_taken_down_sites(store: KeyValueStore, among: Collection[str] | None = None) -> set[str]:
@@ -214,14 +227,21 @@ def limit_checksums(checksums: Iterable[str]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(checksums))[:MAX_CHECKSUMS]
 
 
+def find_in_force(index: Index, url_or_site: str) -> Takedown:
+    """Return the takedown that was given this URL or site, or else one that blocks it. Raises BadInput for none."""
+    in_force = [takedown for takedown in load_takedowns(index) if not takedown.lifted]
+    matches = [takedown for takedown in in_force if url_or_site == takedown.what]
+    matches += [takedown for takedown in in_force if url_or_site in takedown.also]
+    if not matches:
+        raise BadInput(f"{url_or_site} has not been taken down; `aggregator forget --list` lists all takedowns")
+    return matches[0]
+
+
 def lift_takedown(index: Index, url_or_site: str, now: datetime, by: str, reason: str) -> Takedown:
     """Allow a story or site to be crawled again. Raises BadInput if it was not taken down."""
-    for takedown in load_takedowns(index):
-        if url_or_site in (takedown.what, *takedown.also) and not takedown.lifted:
-            lifted = replace(takedown, lifted=now, lifted_by=by, lifted_why=reason)
-            save_takedown(index, lifted)
-            return lifted
-    raise BadInput(f"{url_or_site} has not been taken down; `aggregator forget --list` lists all takedowns")
+    lifted = replace(find_in_force(index, url_or_site), lifted=now, lifted_by=by, lifted_why=reason)
+    save_takedown(index, lifted)
+    return lifted
 
 
 def source_checksums(urls: Iterable[str]) -> tuple[str, ...]:

@@ -4,6 +4,7 @@ import shutil
 from contextlib import nullcontext
 from dataclasses import replace
 from datetime import UTC, datetime
+from unittest.mock import patch
 
 import pytest
 
@@ -11,6 +12,7 @@ from aggregator.index.post_checksums import post_checksums
 from aggregator.index.takedowns import Takedown, lift_takedown
 from aggregator.operations.importing.importer import import_files
 from aggregator.operations.takedown.forget import take_down
+from aggregator.operations.takedown.unfinished import list_abandoned
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.takedowns.target import unblock_pages
 from aggregator.runs import replay
@@ -87,6 +89,37 @@ def test_a_moved_story_goes_and_those_that_shared_its_url_stay(history, steps, p
 @pytest.mark.parametrize("history", ["elasticsearch"], indirect=True)
 def test_the_middle_one_of_three_stories_at_a_url_goes_on_elasticsearch(history):
     history.forget(play(history, "move new move new")[1])
+
+
+def describe_remains(history):
+    pages = [page for path in runs.walk_files(history.config.archive_dir) for page in runs.read_pages(path)]
+    logged_urls = {record.url for record in history.index.scan_pages(None)}
+    return stored_posts(history), sorted((page.url, page.fetched) for page in pages), logged_urls
+
+
+@pytest.mark.parametrize("steps", ["move new move", "move new move new move", "move block new block move"])
+@pytest.mark.slow
+def test_several_urls_at_once_remove_the_same_as_one_after_the_other(history, rng, steps):
+    posts = play(history, steps)
+    all_urls = sorted({*post.urls for post in posts})
+    for urls in ([post.urls[-1] for post in posts[:2]], *(rng.sample(all_urls, 2) for _ in range(3))):
+        with history.branch() as together, history.branch() as apart:
+            takedowns = [Takedown(canonical(url), False, datetime.now(UTC), "editor") for url in urls]
+            result = take_down(together.config, together.index, *takedowns)
+            for url in urls:
+                take_down_url(apart, url)
+            assert describe_remains(together) == describe_remains(apart), urls
+            assert result.not_found == ()
+
+
+def test_a_takedown_that_waits_for_another_at_its_url_is_on_record_after_a_kill(history):
+    posts = play(history, "move new move")
+    takedowns = [Takedown(canonical(post.urls[-1]), False, datetime.now(UTC), "editor") for post in posts]
+    with patch("aggregator.operations.takedown.forget._clean_index", side_effect=SystemExit), pytest.raises(SystemExit):
+        take_down(history.config, history.index, *takedowns)
+    assert len(list_abandoned(history.index, datetime.now(UTC))) == 2
+    take_down(history.config, history.index, *takedowns)
+    assert describe_remains(history)[:2] == (set(), [])
 
 
 @pytest.mark.parametrize(("steps", "position"), [("move new", 0), ("new move", 1)])

@@ -2,7 +2,7 @@
 
 import getpass
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Annotated
 
@@ -23,12 +23,11 @@ from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
 from aggregator.index.query.nodes import Exact
 from aggregator.index.query.visibility import including_hidden
-from aggregator.index.takedowns import Takedown, lift_takedown, load_takedowns
+from aggregator.index.takedowns import Takedown, find_earlier_try, find_in_force, lift_takedown, load_takedowns
 from aggregator.index.unfinished_takedowns import delete_unfinished
-from aggregator.operations.takedown.forget import take_down
+from aggregator.operations.takedown.forget import TakedownResult, take_down
 from aggregator.operations.takedown.site_sources import with_sources
 from aggregator.operations.takedown.unfinished import (
-    find_unfinished_try,
     format_finishing_command,
     list_abandoned,
 )
@@ -39,8 +38,8 @@ from aggregator.utils.printable import sanitize
 
 
 def forget_stories(
-    target: Annotated[
-        str | None, typer.Argument(metavar="URL|SITE", help="Any URL of a story, or the name of a site.")
+    targets: Annotated[
+        list[str] | None, typer.Argument(metavar="URL|SITE", help="Any URL of each story, or the name of one site.")
     ] = None,
     reason: Annotated[str, typer.Option("--reason", "-r", metavar="TEXT", help="A comment for the takedown log.")] = "",
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Show what would be deleted, without deleting.")] = False,
@@ -50,15 +49,19 @@ def forget_stories(
     ] = False,
     yes: Yes = False,
 ) -> None:
-    """Permanently delete a story or a whole site, and block it.
+    """Permanently delete stories or a whole site, and block them.
 
     The stories and their revisions are deleted from the index, the page log, the archive and the stored digests. Later
     crawls and replays skip them. The command asks for confirmation; without a terminal, pass --yes. If it has
     never found anything under a URL, it still blocks the URL, but exits with status 3.
 
+    Several URLs take little longer than one, and each becomes a takedown of its own.
+
     Examples:
 
         aggregator forget https://news.example/2026/11/a-story --reason "request of 3 November" --dry-run
+
+        aggregator forget https://news.example/one https://news.example/two --reason "letter of 5 November"
 
         aggregator forget tattle --reason "contract ended" --yes
 
@@ -70,51 +73,67 @@ def forget_stories(
         if list_takedowns:
             _print_takedowns(index, Clock.of(config.timezone))
             return
-        if target is None:
+        if not targets:
             raise BadInput("nothing to forget; pass a URL, the name of a site, or --list")
-        takedown = _make_takedown(config, index, target, reason)
+        takedowns = _make_takedowns(config, index, targets, reason)
         if undo:
-            _undo_takedown(index, takedown)
+            _undo_takedowns(index, takedowns)
             return
         if not dry_run:
-            ask_confirmation(f"permanently delete {takedown.what}?", yes)
-            if find_unfinished_try(index, takedown):
-                print_message("finishing an earlier takedown, which keeps its date, user and reason")
-        _apply_takedown(config, index, takedown, dry_run)
+            _confirm(index, takedowns, assume_yes=yes)
+        result = _apply_takedowns(config, index, takedowns, dry_run)
+    _print_result(config, takedowns, result, dry_run)
+    if result.busy_files:
+        names = ", ".join(path.name for path in result.busy_files)
+        raise AggregatorError(f"a running crawl still has its pages in {names}; repeat this when the crawl has ended")
+    if result.not_found and not dry_run:
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: bool) -> None:
-    sites = list_site_domains(config) if takedown.is_site else ()
-    with show_scans(Console(stderr=True), "looking for its stories and pages", index) as status:
-        result = take_down(
+def _confirm(index: Index, takedowns: Sequence[Takedown], *, assume_yes: bool) -> None:
+    ask_confirmation(f"permanently delete {', '.join(takedown.what for takedown in takedowns)}?", assume_yes)
+    for takedown in takedowns:
+        if find_earlier_try(index, takedown):
+            kept = "date and user" if takedown.reason else "date, user and reason"
+            print_message(f"repeating the takedown of {takedown.what}, which keeps its {kept}")
+
+
+def _apply_takedowns(config: Config, index: Index, takedowns: Sequence[Takedown], dry_run: bool) -> TakedownResult:
+    sites = list_site_domains(config) if takedowns[0].is_site else ()
+    with show_scans(Console(stderr=True), "looking for the stories and pages", index) as status:
+        return take_down(
             config,
             index,
-            takedown,
+            *takedowns,
             dry_run=dry_run,
             progress=status.describe,
             project_sites=sites,
             track=status.track,
             on_index_cleaned=_print_index_cleaned,
         )
+
+
+def _print_result(config: Config, takedowns: Sequence[Takedown], result: TakedownResult, dry_run: bool) -> None:
     counts = {"note": result.notes, "page": result.pages, "digest": result.digests, "alert": result.alerts}
     parts = [pluralize(result.stories, "story", "stories"), *(pluralize(count, noun) for noun, count in counts.items())]
     action = "would delete" if dry_run else "deleted"
     print_message(f"{action}: {', '.join(parts)}")
+    if result.stories and config.embedded_dir and not dry_run:
+        print_message("`aggregator index compact` removes what is left in the index's own files")
     if result.spared:
         _print_spared(result.spared)
-    elif result.has_found_nothing:
-        print_message(f"no story was found under {takedown.what}, so none was deleted; the URL is blocked all the same")
+    elif result.not_found and not dry_run:
+        for url in result.not_found:
+            print_message(f"no story was found under {url}, so none was deleted; the URL is blocked all the same")
         print_message("if the story has moved, find its stored URL with `aggregator search WORDS`, and forget that one")
-        raise typer.Exit(exit_status.NEEDS_ATTENTION)
-    elif not result.stories and not any(counts.values()):
-        print_message(f"nothing is stored for {takedown.what}; use `aggregator search WORDS` to find a story's URL")
+    else:
+        is_empty = not result.stories and not any(counts.values())
+        for what in [takedown.what for takedown in takedowns] if is_empty else result.not_found:
+            print_message(f"nothing is stored for {what}; use `aggregator search WORDS` to find a story's URL")
     if result.copies == 1:
         print_message("1 duplicate at another URL remains; forget it by its own URL")
     elif result.copies:
         print_message(f"{result.copies} duplicates at other URLs remain; forget each by its own URL")
-    if result.busy_files:
-        names = ", ".join(path.name for path in result.busy_files)
-        raise AggregatorError(f"a running crawl still has its pages in {names}; repeat this when the crawl has ended")
 
 
 def _print_index_cleaned(stories: int) -> None:
@@ -131,22 +150,29 @@ def _print_spared(counts_by_site: Mapping[str, int]) -> None:
         print_message(f"  aggregator forget {shlex.quote(sanitize(site))}  # has {count:,} of them")
 
 
-def _undo_takedown(index: Index, takedown: Takedown) -> None:
-    lifted = lift_takedown(index, takedown.what, takedown.at, takedown.by, takedown.reason)
-    if lifted.is_site:
-        delete_unfinished(index, lifted.what)
-    unblock_pages(index, lifted)
-    print_message(f"{lifted.what} may be crawled again")
+def _undo_takedowns(index: Index, requests: Sequence[Takedown]) -> None:
+    """Lift none if one of them is not in force. Two URLs may belong to one takedown."""
+    requests_by_target = {find_in_force(index, request.what).what: request for request in requests}
+    for what, request in requests_by_target.items():
+        lifted = lift_takedown(index, what, request.at, request.by, request.reason)
+        if lifted.is_site:
+            delete_unfinished(index, lifted.what)
+        unblock_pages(index, lifted)
+        print_message(f"{lifted.what} may be crawled again")
 
 
-def _make_takedown(config: Config, index: Index, target: str, reason: str) -> Takedown:
-    is_site = "/" not in target
-    if not is_site:
-        target = urls.canonical(urls.join_url("", target) or target)
-    elif not _site_exists(config, index, target):
-        raise BadInput(f"{target!r} is neither a site nor a URL; see `aggregator sites list`")
-    takedown = Takedown(target, is_site, datetime.now(UTC), getpass.getuser(), sanitize(reason))
-    return with_sources(config, index, takedown) if is_site else takedown
+def _make_takedowns(config: Config, index: Index, targets: Sequence[str], reason: str) -> list[Takedown]:
+    """Check all arguments, and return a takedown for each different one."""
+    now, user = datetime.now(UTC), getpass.getuser()
+    site = next((target for target in targets if "/" not in target), None)
+    if site is None:
+        canonical_urls = dict.fromkeys(urls.canonical(urls.join_url("", url) or url) for url in targets)
+        return [Takedown(url, False, now, user, sanitize(reason)) for url in canonical_urls]
+    if not _site_exists(config, index, site):
+        raise BadInput(f"{site!r} is neither a site nor a URL; see `aggregator sites list`")
+    if len(targets) > 1:
+        raise BadInput(f"{site!r} is a whole site; give either one site, or the URLs of stories")
+    return [with_sources(config, index, Takedown(site, True, now, user, sanitize(reason)))]
 
 
 def _site_exists(config: Config, index: Index, site: str) -> bool:

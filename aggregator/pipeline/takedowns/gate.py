@@ -15,6 +15,8 @@ from aggregator.index.takedowns import TakedownCache, extend_takedowns, page_url
 from aggregator.model import Page, Story
 from aggregator.pipeline.archive.page_removal import remove_pages
 from aggregator.pipeline.archive.runs import ArchivedPage
+from aggregator.pipeline.takedowns.editions import is_renamed_post
+from aggregator.pipeline.takedowns.locator import StoryLocator
 from aggregator.pipeline.takedowns.target import TakedownTarget, find_target, remove_from_index
 from aggregator.utils.urls import story_id
 
@@ -51,7 +53,14 @@ class TakedownGate:
         if is_edition:
             self._editions.append(edition_checksums(story, feed_id))
         if is_edition or self.takedowns.has_moved(story):
-            raise MovedAfterTakedown(f"{story.url} was taken down at another URL; see `aggregator forget --list`")
+            raise _drop_moved(story.url)
+
+    async def check_new_text(self, story: Story) -> None:
+        """Drop the first story of a URL if it has a text that was taken down. Raises MovedAfterTakedown."""
+        if not self.takedowns.has_text(story):  # nearly every story, and this needs no thread
+            return
+        if await asyncio.to_thread(is_renamed_post, self._index, self.takedowns, story):
+            raise _drop_moved(story.url)
 
     def mark_rejected(self, url: str, fetched: datetime | None = None) -> None:
         """Remember the canonical URL of a dropped page, so that it is removed from the archive.
@@ -87,9 +96,10 @@ class TakedownGate:
     def _clean_index(self) -> None:
         for checksums in self._editions:  # when such a page is checked again, no feed may give its id any more
             extend_takedowns(self._index, checksums)
+        locator = StoryLocator(self._index)
         for takedown in self.takedowns.new_takedowns:
             sites = self._list_sites() if takedown.is_site else ()
-            target = find_target(self._index, takedown, project_sites=sites)
+            target = find_target(self._index, takedown, project_sites=sites, locator=locator)
             remove_from_index(self._index, target)
             self._new_targets.append(target)
         if self._rejected:  # an earlier crawl may have stored their stories, and been killed before this step
@@ -101,3 +111,7 @@ class TakedownGate:
 
 def _drop(url: str) -> TakedownRequested:
     return TakedownRequested(f"{url} was taken down; `aggregator forget --list` shows the reason")
+
+
+def _drop_moved(url: str) -> MovedAfterTakedown:
+    return MovedAfterTakedown(f"{url} was taken down at another URL; see `aggregator forget --list`")

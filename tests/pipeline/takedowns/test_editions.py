@@ -1,5 +1,6 @@
 """A takedown holds for its post under a new headline and in a second edition, and for nothing else."""
 
+import asyncio
 from dataclasses import replace
 from datetime import timedelta
 from itertools import product
@@ -22,6 +23,7 @@ from tests.support.stories import day, make_story
 
 HEADLINE = "Odessa Quill closes her bakery"
 TEXT = "The ovens of the harbour bakery went cold on Friday."
+LONG_TEXT = "\n\n".join([TEXT] * 4)
 
 
 @pytest.fixture
@@ -108,6 +110,69 @@ def test_a_renamed_post_stays_down_when_the_feed_no_longer_lists_it(config, inde
         gate.close((), index_answers=True)
 
 
+def make_long_post(path="news/quill-closes", title=HEADLINE, body=LONG_TEXT, **fields):
+    return make_post(path, title, body, feed_id="", **fields)
+
+
+def is_kept_out(config, index, story):
+    """Ask the gates of a crawl and of an import, which must agree."""
+    index.refresh()
+    answers = set()
+    for check in (
+        lambda: asyncio.run(TakedownGate(index).check_new_text(story)),
+        lambda: ImportGate(index, config).check(story),
+    ):
+        try:
+            check()
+            answers.add(False)
+        except MovedAfterTakedown, TakedownRequested:
+            answers.add(True)
+    (answer,) = answers
+    return answer
+
+
+@pytest.mark.parametrize(
+    ("body", "changes", "is_blocked"),
+    [
+        (LONG_TEXT, {}, True),
+        ("港口面包店的烤炉星期五全部停了火" * 6, {}, True),
+        (TEXT, {}, False),
+        (LONG_TEXT, {"body": f"{LONG_TEXT} She denies it."}, False),
+        (LONG_TEXT, {"published": day(0) + timedelta(minutes=1)}, False),
+        (LONG_TEXT, {"published_precision": "day"}, False),
+        (LONG_TEXT, {"site": "port"}, False),
+    ],
+)
+def test_the_same_site_minute_and_long_text_need_no_id(config, index, body, changes, is_blocked):
+    index.put([make_long_post(body=body)])
+    forget(config, index, make_long_post())
+    renamed = make_long_post("news/quill-may-close", "Odessa Quill may close her bakery", **{"body": body, **changes})
+    assert is_kept_out(config, index, renamed) == is_blocked
+    lift_takedown(index, make_post().canonical_url, day(1), "ada", "")
+    assert not is_kept_out(config, index, renamed)
+
+
+@pytest.mark.parametrize("is_stored_first", [True, False])
+@pytest.mark.parametrize(("site", "is_blocked"), [(make_post().site, False), ("port", True)])
+def test_a_text_that_another_story_of_the_site_has_keeps_nothing_out(config, index, is_stored_first, site, is_blocked):
+    other = make_long_post("news/ferry", "A ferry is sold", site=site, published=day(-3))
+    index.put([make_long_post(), other] if is_stored_first else [make_long_post()])
+    forget(config, index, make_long_post())
+    index.put([other])
+    assert is_kept_out(config, index, make_long_post("news/jury", "A jury is chosen")) == is_blocked
+
+
+def test_the_same_text_and_minute_delete_no_stored_story(config, index):
+    other = make_long_post("news/ferry", "A ferry is sold")
+    index.put([make_long_post(), other])
+    gate = TakedownGate(index)
+    forget(config, index, make_long_post())
+    gate.close((), index_answers=True)
+    (takedown,) = load_takedowns(index)
+    take_down(config, index, takedown)
+    assert stored_ids(index) == {other.id}
+
+
 def test_an_import_skips_another_edition(config, index):
     index.put([make_post()])
     forget(config, index, make_post())
@@ -162,10 +227,10 @@ def test_a_picture_that_is_left_is_deleted_by_a_repeat_after_its_story_is_gone(c
 
 def test_a_takedown_has_found_nothing_until_a_try_finds_the_story(config, index):
     for _ in range(2):
-        assert forget(config, index, make_post()).has_found_nothing
+        assert forget(config, index, make_post()).not_found
     index.put([make_post()])
     for _ in range(2):
-        assert not forget(config, index, make_post()).has_found_nothing
+        assert not forget(config, index, make_post()).not_found
     assert [takedown.has_found_nothing for takedown in load_takedowns(index)] == [False]
 
 
