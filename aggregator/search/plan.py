@@ -1,8 +1,8 @@
 """Parses the text and the cursor of a request."""
 
 import re
-from collections.abc import Callable
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 
@@ -12,6 +12,7 @@ from aggregator.index.query.fields import Lookup
 from aggregator.index.query.nodes import Exact, Node, all_of, wanted_values
 from aggregator.index.query.parser import MAX_QUERY_CHARS
 from aggregator.index.query.periods import find_period, is_long
+from aggregator.search.meaning import SideReading
 from aggregator.search.name_recognition import NameRecogniser
 from aggregator.search.parsing import TypedQuery, find_typed_phrase, parse_user_query
 from aggregator.search.results import SearchRequest
@@ -36,6 +37,7 @@ class Plan:
     now: datetime
     is_stored_name: Callable[[str], bool]  # cached for all attempts
     parsed_at: datetime | None = None  # the time by the clock that has read its dates
+    sides: Mapping[str, SideReading] = field(default_factory=dict)  # from `read_sides`
 
     @property
     def is_first_page(self) -> bool:

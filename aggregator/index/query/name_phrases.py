@@ -2,7 +2,8 @@
 
 import re
 from collections.abc import Callable, Iterator
-from functools import partial
+from functools import cache, partial
+from itertools import islice
 
 from aggregator.index.query.fields import PERSON_FIELDS, TEXT_FIELDS, Lookup
 
@@ -15,6 +16,7 @@ _QUERY_SYNTAX = re.compile(r'["():~*^\[\]{}<>]|(?<!\S)[-+](?=\S)|\b(?:AND|OR|NOT
 # A phrase, a range, a parenthesis, a word, white space, or an unmatched quote.
 _TOKEN = re.compile(r'"[^"]*"\S*|[\[{][^\]}]*[\]}]|[()]|[^\s()"]+|\s+|"')
 _NAME_PREFIX = re.compile(rf"(?:[-+]?(?P<field>{_NAME_FIELDS}):|[-+])?(?=[\w&])", re.IGNORECASE)
+_FIELD_OR_SIGN = re.compile(r'\b\w++:|[()"+]')
 _PLAIN_WORD = re.compile(r"""[\w&][^":~*^\[\]{}<>\\/]*""")
 
 
@@ -29,6 +31,7 @@ def group_names(text: str, lookup: Lookup) -> str:
 
 
 def _group_tokens(tokens: list[str], lookup: Lookup) -> Iterator[str]:
+    is_list_of_names = cache(partial(_is_list_of_names, "".join(tokens), lookup))
     position = 0
     while position < len(tokens):
         prefix, words = _words_from(tokens, position)
@@ -42,6 +45,9 @@ def _group_tokens(tokens: list[str], lookup: Lookup) -> Iterator[str]:
         may_have_title = field in PERSON_FIELDS or (not field and not is_negated) or excludes_person
         if not length and is_name and may_have_title:
             length = _longest_name(words, partial(_is_titled_name, lookup, is_name))
+        if not length and not is_negated and (not field or field in PERSON_FIELDS):
+            length = _longest_alternative(tokens, position, words, lookup)
+            length = length if length and is_list_of_names() else 0
         if not length:
             yield tokens[position]
             position += 1
@@ -58,6 +64,28 @@ def _longest_name(words: list[str], is_name: Callable[[str], object] | None) -> 
             if is_name(" ".join(words[:length])):
                 return length
     return 0
+
+
+def _longest_alternative(tokens: list[str], position: int, words: list[str], lookup: Lookup) -> int:
+    """Return how many of the words at this position may be a name that stands next to OR, or 0.
+
+    Left apart, its surname would be required of the whole list, because OR binds before a space.
+    """
+    if position >= 2 and tokens[position - 2] == "OR":
+        return _longest_name(words, lookup.may_be_name)
+    after = position + 2 * len(words)
+    precedes_or = tokens[after : after + 1] == ["OR"]
+    return len(words) if precedes_or and lookup.may_be_name and lookup.may_be_name(" ".join(words)) else 0
+
+
+def _is_list_of_names(text: str, lookup: Lookup) -> bool:
+    """Return whether a name stands next to OR in two places."""
+    recognizers = [each for each in (lookup.people, lookup.is_unknown_name, lookup.may_be_name) if each]
+    first, *others = (_FIELD_OR_SIGN.sub(" ", side).split() for side in text.split(" OR "))
+    sizes = range(1, MAX_NAME_WORDS + 1)
+    sides = [[first[-size:] for size in sizes], *([words[:size] for size in sizes] for words in others)]
+    names = (side for side in sides if any(is_name(" ".join(words)) for words in side for is_name in recognizers))
+    return len(list(islice(names, 2))) == 2
 
 
 def _starts_with_honorific(words: list[str], lookup: Lookup) -> bool:

@@ -25,7 +25,8 @@ from aggregator.index.query.nodes import (
 from aggregator.index.query.states import removal_term
 from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.people.gazetteer.notation import slug
-from aggregator.search.scoring import match_person
+from aggregator.search.scoring import match_person, match_word
+from aggregator.search.topics import find_synonyms
 from tests.support.backends import SERVERS, temporary_server_index
 from tests.support.rosters import OUTSIDER, make_artist_story, make_many_names
 
@@ -69,6 +70,13 @@ def test_200_names_fit(name: str) -> None:
 def test_a_query_that_cannot_be_made_to_fit_keeps_its_spellings() -> None:
     phrases = (Phrase(f"ferry {number}") for number in range(MAX_CLAUSES))
     assert "light house" in str(compile_query(Or((Words("lighthouse"), *phrases))))
+
+
+def test_of_too_many_words_with_synonyms_the_last_lose_them() -> None:
+    words = ["divorce", *["pregnant", "arrested", "engaged"] * 20, "died"]
+    compiled = compile_query(any_of(match_word(word, find_synonyms(word)) for word in words))
+    assert count_clauses(compiled) <= MAX_CLAUSES
+    assert [word in str(compiled) for word in ("breakup", "died", "passed away")] == [True, True, False]
 
 
 def test_a_merged_list_has_the_same_matches(rng: Random) -> None:
