@@ -10,7 +10,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.model import TaggedPerson
 from aggregator.people import Gazetteer
-from aggregator.people.gazetteer.entry import Entry
+from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.web.context import AppContext
 from aggregator.web.readers import ReaderState
 from aggregator.web.views.followed import followed_searches
@@ -28,6 +28,7 @@ from tests.support.web import (
 )
 
 NAMES = {"ada-quillby": "Ada Quillby", "imelda-brackwater": "Imelda Brackwater", "quenby": "Quenby"}
+NAMES["wilbur-brackwater"] = "Wilbur Brackwater"
 LIGHTHOUSE = "Ada Quillby buys a lighthouse"
 REPORTS = (  # the headline, its tag, its outlet and its age in hours
     (LIGHTHOUSE, "ada-quillby", "quay", 2),
@@ -36,6 +37,7 @@ REPORTS = (  # the headline, its tag, its outlet and its age in hours
     ("Imelda Brackwater sings", "imelda-brackwater", "quay", 3),
     ("Ottilie Brackwater wins a prize", "", "quay", 4),
     ("The village of Brackwater floods", "", "port", 5),
+    *((f"Wilbur Brackwater pulls tooth {number}", "wilbur-brackwater", "port", 6) for number in range(3)),
     ("Quenby cancels her tour", "quenby", "quay", 50),
     ("Sockless Quenby cheers at a regatta", "", "port", 51),
 )
@@ -49,7 +51,10 @@ def make_report(number, title, person, site, age_hours):
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def context(request, tmp_path_factory):
-    gazetteer = Gazetteer.of([Entry.of(id, name, (), fame=3, source=SHIPPED) for id, name in NAMES.items()])
+    aliases, fame = {"ada-quillby": (Alias("Quillsy"),)}, {"wilbur-brackwater": 1}
+    gazetteer = Gazetteer.of(
+        [Entry.of(id, name, aliases.get(id, ()), fame=fame.get(id, 3), source=SHIPPED) for id, name in NAMES.items()]
+    )
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
     stories = [make_report(number, *report) for number, report in enumerate(REPORTS)]
     with open_filled_index(stories, request, tmp_path_factory) as index:
@@ -69,17 +74,34 @@ def read_count(page):
     return get_text(page.cssselect(".bar > .count")[0])
 
 
-def test_a_surname_whose_matches_are_mostly_strangers_only_suggests_its_person(client):
-    page = get_page(client, "/search?q=Brackwater")
-    assert read_count(page) == "3 stories"
-    assert not page.cssselect("h1 a, .follow, a[href^='/report']")
-    assert "Did you mean Imelda Brackwater?" in read_notes(page)
-    assert "Showing" not in read_notes(page)
+@pytest.mark.parametrize(
+    ("words", "stories", "names"),
+    [
+        ("Brackwater", 6, "Wilbur Brackwater, Imelda Brackwater"),
+        ("Quillby", 3, "Ada Quillby"),
+        ("imelda", 1, "Imelda Brackwater"),
+        ("Brackwater+sings", 1, "Imelda Brackwater"),
+        ("Brackwater+site:quay", 2, "Imelda Brackwater"),
+    ],
+)
+def test_a_first_name_or_a_surname_gets_no_heading_but_links_to_the_people_in_its_results(client, words, stories, names):
+    page = get_page(client, f"/search?q={words}")
+    assert read_count(page).split()[0] == str(stories)
+    assert not page.cssselect("h1 a, .follow, a[href^='/report?celebrity']")
+    before, _, linked = read_notes(page).partition("People of that name in these stories: ")
+    assert linked == f"{names}."
+    assert not any(name in before for name in NAMES.values())
 
 
-@pytest.mark.parametrize(("words", "name"), [("Quillby", "Ada Quillby"), ("Quenby", "Quenby")])
-def test_a_surname_with_its_own_stories_and_a_whole_name_keep_their_heading(client, words, name):
+@pytest.mark.parametrize(
+    ("words", "name"), [("Ada+Quillby", "Ada Quillby"), ("Quenby", "Quenby"), ("Quillsy", "Ada Quillby")]
+)
+def test_a_main_name_and_a_nickname_keep_their_heading(client, words, name):
     assert get_page(client, f"/search?q={words}").xpath("//h1/a/text()") == [name]
+
+
+def test_a_misspelt_surname_is_corrected_even_with_a_capital(client):
+    assert {read_count(get_page(client, f"/search?q={word}")) for word in ("Ottilei", "ottilei")} == {"1 story"}
 
 
 @pytest.mark.parametrize("words", ["lighthuose", "Ada+Quilby+lighthuose", "lighthuose+site:quay"])
@@ -159,7 +181,7 @@ def test_swapped_days_give_a_message_above_the_filled_form(client, path):
     "search",
     [
         "q=Ada+Quillby&since=2026-11-10&until=2026-11-15",
-        "q=Quillby&site=port&since=past+month",
+        "q=Quillsy&site=port&since=past+month",
         "q=Ada+Quillby+site:port",
         "about=ada-quillby&since=past+24+hours",
         "q=%22Quillby+sells%22&since=2026-11-10&site=quay",
