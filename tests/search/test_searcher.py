@@ -25,7 +25,7 @@ from tests.support.stories import day
         ("ziloquill", "both film milo split seen printed"),
         ("ambroses", "seen"),
         ("stories about zora quill", "film both split"),
-        ("zora quill AND divorce", ""),
+        ("zora quill AND divorce", "split"),
         ("zora quill OR storm", "film storm both split seen printed fire"),
         ("zora quill or storm", "film storm both split seen printed fire"),
         ("zora quill -milo vance", "film split seen printed"),

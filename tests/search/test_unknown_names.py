@@ -109,4 +109,4 @@ def test_a_filter_refuses_a_word_that_is_too_long_for_the_index(index: Index) ->
 def test_a_long_list_of_unknown_names_is_not_corrected_word_by_word(find: Find) -> None:
     others = [f"Nora Vexl{letter}ny" for letter in "abcdefghijklmnopqrstu"]
     assert "star-0" in result_ids(find(" OR ".join(["Nora Quilt", "Zora Quilll", *others[:5]])))
-    assert not result_ids(find(" OR ".join(["Nora Quilt", "Zora Quilll", *others])))
+    assert not result_ids(find(" OR ".join([*others, "Nora Quilt", "Zora Quilll"])))

@@ -66,7 +66,8 @@ def watch_matches(index: Index, query: str) -> set[str]:
     [
         ("Milo Vance dating", "dating dates night girlfriend"),
         ("Milo Vance romance", "dating dates night girlfriend"),
-        ("Milo Vance AND dating", "dating dates night"),
+        ("Milo Vance AND dating", "dating dates night girlfriend"),
+        ("Milo Vance +dating", "dating dates night"),
         ("title:dating", "dates hot spotted"),
         ("+dating -Milo Vance", "hot spotted"),
         ("separation", "separate"),

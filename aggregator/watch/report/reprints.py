@@ -4,10 +4,11 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
 from aggregator.index import Index, Search
-from aggregator.index.query.nodes import Exact, Node, all_of, match_ids
+from aggregator.index.query.nodes import Exact, all_of, match_ids
 from aggregator.index.query.states import COPY
 from aggregator.index.query.visibility import including_hidden
 from aggregator.model import Story
+from aggregator.search.stand_ins import Matches
 
 COPIES_PER_PAGE = 500
 
@@ -32,18 +33,18 @@ class ReprintFinder:
     outlet: Callable[[str], str]
     _original_sites: dict[str, str] = field(default_factory=dict)  # by the id of the original
 
-    def find(self, stories: Node, *, are_whole: bool = False) -> Iterator[Reprint]:
-        """Yield the reprints that match a query, newest first. Their originals need not match it.
+    def find(self, stories: Matches, *, are_whole: bool = False) -> Iterator[Reprint]:
+        """Yield the reprints that match a query, newest first, apart from those that count as its stories.
 
         are_whole: read the whole stories, and not only their headlines.
         """
-        copies = all_of(stories, Exact("is", COPY))
+        copies = all_of(stories.query, Exact("is", COPY))
         search = Search(copies, "newest", COPIES_PER_PAGE, deduplicated=False)
         if not are_whole:
             search = replace(search, headlines_only=True, extra_fields=("duplicate_of",))
         while True:
             page = self.index.search(search)
-            yield from self._select([hit.story for hit in page.hits])
+            yield from self._select([hit.story for hit in page.hits if hit.story.id not in stories.stand_ins])
             if page.next is None:
                 return
             search = replace(search, after=page.next)

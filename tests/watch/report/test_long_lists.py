@@ -91,11 +91,11 @@ def test_a_reprint_is_a_duplicate_at_another_outlet(filled_index: Index, monkeyp
     assert (caspar.reprints, caspar.outlets_with_reprints) == (2, 3)
 
 
-def test_a_reprint_counts_in_its_own_period(filled_index: Index) -> None:
+def test_a_reprint_of_an_earlier_period_s_story_counts_as_a_story_as_in_a_search(filled_index: Index) -> None:
     report = build(filled_index, CLARA)
-    assert (report.people[0].totals.stories, report.people[0].reprints, report.people[0].previous_reprints) == (0, 1, 1)
+    assert (report.people[0].totals.stories, report.people[0].reprints, report.people[0].previous_reprints) == (1, 0, 1)
     assert not report.is_empty
-    assert "Reprints: 1 (before: 1)" in render_text(report)
+    assert "Reprints: 0 (before: 1)" in render_text(report)
     assert "No story of this period" not in render_html(report)
 
 
@@ -115,13 +115,13 @@ def test_a_long_list_begins_with_a_table_whose_last_row_counts_each_story_once(f
         ["Stories", "Before", "Events", "Outlets", "Reprints"],
         ["2", "0", "2", "1", "2", *AMOS.split()],
         ["1", "0", "1", "1", "2", *CASPAR.split()],
-        ["0", "1", "0", "0", "1", *CLARA.split()],
+        ["1", "1", "1", "1", "0", *CLARA.split()],
     ]
-    assert lines[16] == ["2", "1", "2", "1", "3", "All", "together"]
+    assert lines[16] == ["3", "1", "3", "2", "2", "All", "together"]
     rows = html.fromstring(render_html(report)).cssselect("table th[scope=row]")
     assert [row.text for row in rows] == [*ARTISTS, "All together"]
     last_row = read_sheets(report_workbook(report))["Summary"][-1]
-    assert (last_row["person"], last_row["stories"], last_row["reprints"]) == ("All together", 2, 3)
+    assert (last_row["person"], last_row["stories"], last_row["reprints"]) == ("All together", 3, 2)
 
 
 def test_a_short_section_keeps_allegations_and_denials(filled_index: Index) -> None:

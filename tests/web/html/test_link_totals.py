@@ -4,19 +4,33 @@ import re
 from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
 from aggregator.config import Config
 from aggregator.demo import PEOPLE
 from aggregator.index import open_index
-from aggregator.people import load
+from aggregator.index.query.nodes import Between
+from aggregator.people import Gazetteer, load
+from aggregator.people.gazetteer.entry import Entry
+from aggregator.watch.report import build_report
+from aggregator.watch.report.sections import CoverageTotals
 from aggregator.web.context import AppContext
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import ODALYS
-from tests.support.stories import make_story, unique_body
-from tests.support.web import add_stories, get_page, get_text, list_menu, make_app, make_app_from_context, make_client
+from tests.support.stories import make_person, make_story, unique_body
+from tests.support.web import (
+    NOW,
+    add_stories,
+    get_page,
+    get_text,
+    list_menu,
+    make_app,
+    make_app_from_context,
+    make_client,
+)
 from tests.web.examples import CLOCK, extract_stories
 
 PATHS = (
@@ -100,3 +114,37 @@ def test_beside_a_person_only_their_own_topics_are_offered(index):
     assert len(list_menu(get_page(client, "/search"), "Topics")) == 4
     own_topics = list_menu(get_page(client, f"/search?celebrity={ODALYS.id}"), "Topics")
     assert [read_total(client, url) for url in own_topics.values()] == [1, 1]
+
+
+@pytest.fixture
+def later_version_client(index):
+    """Odalys has 60 stories with Milo. One more story names her only in a version that another outlet prints."""
+    milo, at = make_person("milo-vance"), NOW.now - timedelta(days=2)
+    story = partial(make_story, published=at, first_seen=at)
+    stories = [story(f"s{n}", f"Odalys {n}", people=(ODALYS, milo), cluster=f"s{n}") for n in range(60)]
+    stories.append(story("first", "A dinner", people=(milo,), cluster="first"))
+    stories.append(
+        story("later", "A dinner", people=(milo, ODALYS), cluster="first", duplicate_of="first", site="glint")
+    )
+    index.load(stories)
+    index.refresh()
+    return make_client(make_app(index))
+
+
+@pytest.mark.parametrize("path", ["/celebrities/{}", "/celebrities/{}?since=this+month", "/report?celebrity={}"])
+def test_a_story_counts_for_a_person_whom_only_its_later_version_names(later_version_client, path):
+    promises = set(list_promises(get_page(later_version_client, path.format(ODALYS.id))))
+    assert {(total, read_total(later_version_client, url)) for url, total in promises} == {(61, 61)}
+
+
+def test_such_a_version_is_a_story_of_the_report_and_no_reprint(later_version_client, index):
+    period = Between(NOW.now - timedelta(days=7), NOW.now)
+    gazetteer = Gazetteer.of([Entry.of(ODALYS.id, ODALYS.name, ())])
+    (section,) = build_report(index, gazetteer, [ODALYS.id], period, NOW, with_stories=True).people
+    assert (section.totals, section.reprints) == (CoverageTotals(stories=61, events=61, outlets=2), 0)
+    rows = (
+        len(section.story_list),
+        sum(row.stories for row in section.outlets),
+        sum(day.stories for day in section.chart),
+    )
+    assert rows == (61, 61, 61)

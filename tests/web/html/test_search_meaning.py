@@ -84,7 +84,7 @@ def read_count(page):
         ("Brackwater+site:quay", 2, "Imelda Brackwater"),
     ],
 )
-def test_a_first_name_or_a_surname_gets_no_heading_but_links_to_the_people_in_its_results(client, words, stories, names):
+def test_a_first_name_or_a_surname_gets_no_heading_but_links_to_its_people(client, words, stories, names):
     page = get_page(client, f"/search?q={words}")
     assert read_count(page).split()[0] == str(stories)
     assert not page.cssselect("h1 a, .follow, a[href^='/report?celebrity']")
