@@ -82,25 +82,24 @@ class Version:
         if people_file:
             copy_people(people_file, project / PEOPLE_FILE)
 
-    def run(self, *arguments: str) -> str:
-        """Run a command, and return its output. Raises BadInput if it fails."""
+    def start(self, *arguments: str, **streams: Any) -> subprocess.Popen[str]:
+        """Start Python with these arguments in the project. streams: `stdin`, `stdout` and `stderr`."""
         # The user's variables could name a real index, and a shared cache could hide a change.
         environment = {
             name: text for name, text in os.environ.items() if not name.upper().startswith((PREFIX, "SCRAPY_"))
         }
         environment |= {"PYTHONPATH": str(self.code), "XDG_CACHE_HOME": str(self.folder / "cache"), "TZ": "UTC"}
-        result = subprocess.run(
-            [sys.executable, "-m", "aggregator", *arguments],
-            cwd=self.folder / "project",
-            env=environment,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            encoding="utf-8",
-            check=False,
-        )
-        if result.returncode not in (0, exit_status.NEEDS_ATTENTION):
-            raise BadInput(f"`aggregator {' '.join(arguments)}` failed in {self.name}: {result.stderr.strip()}")
-        return result.stdout
+        command = [sys.executable, *arguments]
+        return subprocess.Popen(command, cwd=self.folder / "project", env=environment, encoding="utf-8", **streams)
+
+    def run(self, *arguments: str) -> str:
+        """Run a command, and return its output. Raises BadInput if it fails."""
+        streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+        with self.start("-m", "aggregator", *arguments, **streams) as process:
+            output, errors = process.communicate()
+        if process.returncode not in (0, exit_status.NEEDS_ATTENTION):
+            raise BadInput(f"`aggregator {' '.join(arguments)}` failed in {self.name}: {errors.strip()}")
+        return output
 
 
 @dataclass(frozen=True, slots=True)
