@@ -71,6 +71,7 @@ services:
   serve:
     <<: *aggregator
     image: aggregator
+    command: [serve, --host, 0.0.0.0, --workers, "1"] # for many readers, one for each free core; each takes 400 MiB
     ports:
       - "127.0.0.1:8900:8900"
 

@@ -19,7 +19,7 @@ from zoneinfo import ZoneInfo
 import psutil
 from starlette.testclient import TestClient
 
-from aggregator.cli.services.serve import GC_THRESHOLD
+from aggregator.cli.services.web_app import GC_THRESHOLD
 from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
 from aggregator.index.query.nodes import Between

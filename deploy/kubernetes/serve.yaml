@@ -39,6 +39,7 @@ spec:
       containers:
         - name: serve
           image: aggregator:latest  # yours, by its digest
+          # For more readers, raise `replicas`. Or add --workers N, with one core and 400Mi for each further worker.
           args: [serve, --host, "0.0.0.0"]
           ports:
             - {name: http, containerPort: 8900}
