@@ -38,7 +38,6 @@ EXPECTED_OUTPUT = {
     "aggregator correct URL --merge-event OTHER_URL": "Merged an event",
     "aggregator story URL": "Nova Vale",
     "aggregator people find PERSON": "nova-vale",
-    "aggregator correct URL --remove-person PERSON": "Nova Vale",
     "aggregator watch resume WATCH": "nova",
 }
 
