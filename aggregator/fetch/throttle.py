@@ -50,6 +50,7 @@ class HostThrottle:
         self._requested_until = float("-inf")
         self._last_start = float("-inf")
         self._deadline = float("inf")
+        self.waits_between_crawls = False
         self._total_pause_s = 0.0
         self._failures_in_a_row = 0
         self._busy_in_a_row = 0
@@ -79,7 +80,7 @@ class HostThrottle:
 
     async def _wait(self) -> None:
         while True:
-            if max(self._clock(), self._last_start + self.delay_s) > self._deadline:
+            if self.is_out_of_time:
                 self.give_up(f"its Crawl-delay of {self.delay_s:g} s allows no more within CRAWL_LIMIT_S", OutOfTime)
             if self._skip_reason is not None:
                 raise self._skip_error(f"{self.name} is skipped for this crawl: {self._skip_reason}. Try again later")
@@ -95,6 +96,16 @@ class HostThrottle:
     def is_given_up(self) -> bool:
         """Whether all further requests to the host fail without being sent."""
         return self._skip_reason is not None
+
+    @property
+    def is_out_of_time(self) -> bool:
+        """Whether its delay allows no further request within the time of `limit_time`."""
+        return max(self._clock(), self._last_start + self.delay_s) > self._deadline
+
+    def wait_between_crawls(self) -> None:
+        """Let the next request start at once. The delay after it becomes a pause, which later crawls obey."""
+        self.waits_between_crawls = True
+        self._last_start = float("-inf")
 
     def limit_time(self, left_s: float) -> None:
         """Give up the host as soon as its delay allows no further request within this time from now."""
@@ -116,7 +127,10 @@ class HostThrottle:
     @property
     def requested_pause_s(self) -> float:
         """What is left of the pause that the host has asked for."""
-        return max(0.0, self._requested_until - self._clock())
+        until = self._requested_until
+        if self.waits_between_crawls:
+            until = max(until, self._last_start + self.delay_s)
+        return max(0.0, until - self._clock())
 
     def track_busy(self, is_busy: bool) -> None:
         """Call for each response. Gives up a host that keeps answering 429 or 503."""
@@ -139,11 +153,17 @@ class HostThrottle:
 
 
 class HostThrottles:
-    """The throttles of all hosts of one crawl. is_stopping: returns whether the crawl has been stopped."""
+    """The throttles of all hosts of one crawl. is_stopping: returns whether the crawl has been stopped.
+
+    may_wait_between_crawls: this is an ordinary crawl of a site, which restores and stores pauses.
+    resting_hosts: those of `earlier_pauses` whose pause is their Crawl-delay.
+    """
 
     def __init__(self, limit: int, pause_max_s: float, is_stopping: Callable[[], bool]) -> None:
         self.is_stopping = is_stopping
         self.earlier_pauses: dict[str, float] = {}  # by host, when they end, in seconds since 1970
+        self.resting_hosts: set[str] = set()
+        self.may_wait_between_crawls = False
         self._limit = max(1, limit)
         self._pause_max_s = pause_max_s
         self._throttles: dict[str, HostThrottle] = {}
@@ -165,6 +185,11 @@ class HostThrottles:
     def has_given_up(self) -> bool:
         """Whether any host was given up."""
         return any(host.is_given_up for host in self._throttles.values())
+
+    @property
+    def is_out_of_time(self) -> bool:
+        """Whether the Crawl-delay of any host allows no further request in this crawl."""
+        return any(host.is_out_of_time for host in self._throttles.values())
 
     def start_afresh(self) -> None:
         """Forget all but `earlier_pauses`, as a new crawl would. No request may be on its way."""

@@ -2,8 +2,10 @@
 
 from aggregator.drops import Consent, Drop, EmptyPage, NoText
 from aggregator.errors import NOT_REQUESTED
-from aggregator.model import HEADLINE, Page, Story
+from aggregator.fetch.reason_groups import LONG_DELAY
+from aggregator.model import HEADLINE, Page, PageRecord, Story
 from aggregator.pipeline.error_pages import is_error
+from aggregator.pipeline.item import Item
 from aggregator.pipeline.script_pages import needs_javascript
 from aggregator.pipeline.stats.counts import CrawlCounts
 
@@ -15,11 +17,17 @@ def classify_outcome(extracted: Story, stored: Story) -> str:
     return "new" if stored.revision == 1 else "changed"
 
 
-def count_indexed(stats: CrawlCounts, page: Page, story: Story, outcome: str, drop_reason: str = "") -> None:
-    """Add an indexed page to the statistics of its site. drop_reason: why it gave only a headline story."""
+def is_postponed(page: Page, record: PageRecord) -> bool:
+    """Return whether a feed's entry stands in for a page that a long Crawl-delay has left due."""
+    return page.status == NOT_REQUESTED and record.last_failure == LONG_DELAY
+
+
+def count_indexed(stats: CrawlCounts, item: Item, story: Story, outcome: str) -> None:
+    """Add an indexed page to the statistics of its site."""
+    page = item.page
     if story.kind == HEADLINE:
-        is_consent_wall = drop_reason == Consent.reason
-        reason = Consent.reason if is_consent_wall else _headline_reason(page)
+        is_consent_wall = item.state.drop_reason == Consent.reason
+        reason = Consent.reason if is_consent_wall else _headline_reason(page, item.record)
         stats.headlines[reason] += 1
         stats.headline_outcomes[outcome] += 1
         if page.status == 200 and not is_consent_wall and needs_javascript(page.body):
@@ -43,8 +51,10 @@ def count_dropped(stats: CrawlCounts, page: Page, drop: Drop) -> None:
         stats.scripted += 1
 
 
-def _headline_reason(page: Page) -> str:
+def _headline_reason(page: Page, record: PageRecord) -> str:
     """Return why only the headline of a page was stored."""
+    if is_postponed(page, record):
+        return LONG_DELAY
     if page.status == NOT_REQUESTED:
         return "not asked"
     return f"http {page.status}" if page.status >= 400 else "no text"

@@ -19,6 +19,7 @@ from twisted.python.failure import Failure
 
 from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
+from aggregator.fetch.throttle import HostThrottles
 from aggregator.index import Index, open_configured_index
 from aggregator.pipeline import edit_check, writer
 from aggregator.pipeline import run as run_module
@@ -94,7 +95,7 @@ def inline_workers(config: Config) -> Iterator[None]:
         patch.setattr(writer, "BATCH_WAIT_S", 0)
         patch.setattr(writer, "BATCH_PAUSE_S", 0)
         patch.setattr("aggregator.pipeline.batch.PAUSE_FACTOR", 0)
-        patch.setattr(base, "get_throttles", lambda crawler: None)
+        patch.setattr(base, "get_throttles", lambda crawler: HostThrottles(1, 0, lambda: False))
         yield
 
 

@@ -16,7 +16,7 @@ from aggregator.crawl.discovery.scope import Scope
 from aggregator.crawl.discovery.site import Site
 from aggregator.errors import BLOCKED_STATUSES
 from aggregator.fetch.failures import TooLarge
-from aggregator.fetch.reason_groups import HOST_FAILURES
+from aggregator.fetch.reason_groups import HOST_FAILURES, LONG_DELAY
 from aggregator.fetch.reasons import SUCCESS, failure_reason
 from aggregator.fetch.transfer.truncation import has_feed_end_tag
 from aggregator.model import PageRecord
@@ -39,6 +39,7 @@ class SourcePoll:
     scope: if given, only the stories in it are taken.
     is_widened: it is a section's feed, and has redirected to that of the whole site. source: see `Headline`.
     was_read: an earlier crawl has read one of its documents, even if another one failed.
+    is_deferred: none of its documents was requested; see `SourceFetcher`.
     """
 
     is_trial: bool = False
@@ -54,6 +55,7 @@ class SourcePoll:
     is_widened: bool = False
     source: str = ""
     was_read: bool = False
+    is_deferred: bool = False
 
     @property
     def works(self) -> bool:
@@ -74,6 +76,8 @@ class SourceFetcher:
     """Downloads and parses the documents of a site's sources, and counts their failures.
 
     unconditional: fetch documents even if they have not changed.
+    may_defer: leave the documents for which a long Crawl-delay leaves no time to the next crawl, and list them in
+        `deferred`. The crawl's first document fails instead, because the next crawl would get no further.
     """
 
     def __init__(self, spider: Site, run: Run, now: datetime, *, unconditional: bool = False) -> None:
@@ -81,11 +85,14 @@ class SourceFetcher:
         self._run = run
         self._now = now
         self._unconditional = unconditional
+        self._request_count = 0
+        self.may_defer = False
+        self.deferred: list[str] = []
 
     async def fetch(
         self, poll: SourcePoll, url: str, max_bytes: int | None = None, accept: str = ""
     ) -> Response | None:
-        """The document, or None if it failed or has not changed. A trial is always fetched unconditionally.
+        """The document, or None if it failed, has not changed or is deferred. A trial is fetched unconditionally.
 
         max_bytes: replaces DOWNLOAD_MAXSIZE. accept: replaces the default Accept header.
         """
@@ -101,18 +108,18 @@ class SourceFetcher:
         engine = self._spider.crawler.engine
         if engine is None:
             raise RuntimeError(f"The spider {self._spider.name!r} has no engine. Start it with a crawl command")
-        is_stale = (
-            record is not None and record.checked is not None and abs(self._now - record.checked) > MAX_VALIDATOR_AGE
-        )
-        headers = {} if poll.is_trial or is_stale or self._unconditional else conditional_headers(record)
-        headers |= self._spider.authorization(url)
-        if accept:
-            headers["Accept"] = accept
+        headers = self._build_headers(poll, url, record, accept)
         meta = {"download_maxsize": max_bytes} if max_bytes else {}
+        self._request_count += 1
+        may_defer = self.may_defer and self._request_count > 1 and not poll.is_trial
         try:
             response = await engine.download_async(Request(url, headers=headers, dont_filter=True, meta=meta))
         except Exception as error:  # noqa: BLE001 - one failing source must not stop the others
             reason = getattr(error, "cause", "") or failure_reason(error)  # `cause`: why robots.txt failed
+            if reason == LONG_DELAY and may_defer:
+                self.deferred.append(url)
+                self._run.counts_for(self._spider.name).discovery_failed[reason] += 1
+                return None
             if reason == TooLarge.reason:
                 limit_bytes = max_bytes or self._spider.config.download_maxsize
                 self.log_limit(poll, url, describe_size_limit(limit_bytes))
@@ -165,6 +172,16 @@ class SourceFetcher:
             if not poll.is_complete:
                 record = replace(record, content_hash=None, etag=None, last_modified=None)
             await self._run.write_record(record)
+
+    def _build_headers(self, poll: SourcePoll, url: str, record: PageRecord | None, accept: str) -> dict[str, str]:
+        is_stale = (
+            record is not None and record.checked is not None and abs(self._now - record.checked) > MAX_VALIDATOR_AGE
+        )
+        headers = {} if poll.is_trial or is_stale or self._unconditional else conditional_headers(record)
+        headers |= self._spider.authorization(url)
+        if accept:
+            headers["Accept"] = accept
+        return headers
 
     def _update_record(self, record: PageRecord, url: str, response: Response) -> PageRecord:
         return replace(

@@ -26,6 +26,7 @@ class SourcePoller:
     previous: the state that the last crawl saved. This class neither changes nor saves it.
     activity: of the sources that could be read, by URL.
     has_read_all: no source that `poll_all` was asked for has failed, even in part.
+    unread: the next value of `DiscoveryState.unread`. is_continuing: it has read what the last crawl left unread.
     """
 
     def __init__(self, spider: Site, run: Run, recorder: LinkRecorder, now: datetime, *, unconditional: bool) -> None:
@@ -39,6 +40,8 @@ class SourcePoller:
         self.failure_reasons: set[str] = set()
         self.has_read_sitemap = False
         self.has_read_all = True
+        self.unread: dict[str, tuple[str, ...]] = {}
+        self.is_continuing = False
 
     async def load_state(self) -> None:
         """Load what the last crawl has learnt about the site. Raises IndexUnavailable."""
@@ -47,11 +50,21 @@ class SourcePoller:
         self.reader = SourceReader(self._spider, self.fetcher, self._recorder, self.previous, again=self._run.again)
         self._spider.moved_to.update(self.previous.domains)
 
+    async def poll_in_parts(self, sources: Sequence[Source]) -> bool:
+        """Do what `poll_all` does, but over several crawls if a long Crawl-delay allows too few requests in one."""
+        remaining = [source for source in sources if source.url in self.previous.unread and not self._run.again]
+        self.is_continuing = bool(remaining)
+        self.fetcher.may_defer = True
+        works = await self.poll_all(remaining or sources)
+        self.fetcher.may_defer = False
+        return works
+
     async def poll_all(self, sources: Sequence[Source], *, is_successor: bool = False) -> bool:
         """Returns whether at least one source could be read. One that has left the site's scope does not count."""
         polls = [await self.poll(source, is_successor=is_successor) for source in sources if self._run.error is None]
         self.failure_reasons.update(poll.reason for poll in polls if poll.reason)
         self.has_read_all &= len(polls) == len(sources) and all(poll.is_complete for poll in polls)
+        polls = [poll for poll in polls if not poll.is_deferred]
         self._stats.unread += sum(not poll.works for poll in polls)
         return any(poll.works and not poll.is_out_of_scope for poll in polls)
 
@@ -60,7 +73,14 @@ class SourcePoller:
     ) -> SourcePoll:
         """Read one source, and record its documents. `SourceReader.read` and `scope_for` explain the arguments."""
         scope = self.scope_for(source, is_successor=is_successor)
-        poll = await self.reader.read(source, is_trial=is_trial, since=since, scope=scope)
+        urls = self.previous.unread.get(source.url) if self.is_continuing and not is_trial else None
+        urls = urls or (source.url,)
+        poll = await self.reader.read(source, is_trial=is_trial, since=since, scope=scope, urls=urls)
+        deferred, self.fetcher.deferred = self.fetcher.deferred, []
+        if deferred:
+            self.unread[source.url] = tuple(deferred)
+        if urls[0] in deferred:
+            return replace(poll, is_deferred=True)
         await self.fetcher.finish(poll)
         self.has_read_sitemap |= source.kind == "sitemap" and poll.stories > 0
         is_unchanged = poll.is_complete and not poll.documents

@@ -54,25 +54,36 @@ class SourceReader:
         self._sitemaps = SitemapReader()
 
     async def read(
-        self, source: Source, *, is_trial: bool = False, since: datetime | None = None, scope: Scope | None = None
+        self,
+        source: Source,
+        *,
+        is_trial: bool = False,
+        since: datetime | None = None,
+        scope: Scope | None = None,
+        urls: Sequence[str] = (),
     ) -> SourcePoll:
         """Read a source with its further pages. The caller finishes the poll.
 
         since: for a sitemap, skip the links that are older or undated. scope: skip the links outside it.
+        urls: begin with these documents of the source, instead of its first.
         """
         poll = SourcePoll(is_trial, section=source.section, scope=scope, source=source.id)
         visit = self._begin_visit(poll)
+        for url in urls or [source.url]:
+            await self._read_from(visit, source, url, since)
+        return poll
+
+    async def _read_from(self, visit: SourceVisit, source: Source, url: str, since: datetime | None) -> None:
         if source.kind == "feed":
-            findings = await self._feeds.read(visit, source.url)
+            findings = await self._feeds.read(visit, url)
             self.unexpected_pages += findings.unexpected_pages
             for version in findings.versions:
                 self._remember_feed(version)
         elif source.kind == "sitemap":
-            self.unexpected_pages += await self._sitemaps.read(visit, source.url, since)
+            self.unexpected_pages += await self._sitemaps.read(visit, url, since)
         else:
-            old_posts = await read_listing(visit, source.url)
+            old_posts = await read_listing(visit, url)
             await self.recorder.mark_history(old_posts)
-        return poll
 
     def gap_start(self, feed: str) -> datetime | None:
         """The time from which a feed's stories may have been missed. None if that is unknown."""

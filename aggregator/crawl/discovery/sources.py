@@ -17,7 +17,7 @@ from aggregator.crawl.discovery.polling import SourcePoller
 from aggregator.crawl.discovery.reader import OVERLAP, SourceReader
 from aggregator.crawl.discovery.recorder import DiscoveredStory, LinkRecorder
 from aggregator.crawl.discovery.site import Site, Source
-from aggregator.crawl.discovery.state import hash_feed_items, hash_link
+from aggregator.crawl.discovery.state import DiscoveryState, hash_feed_items, hash_link
 from aggregator.fetch.reason_groups import HOST_FAILURES
 from aggregator.pipeline.run import Run
 
@@ -50,11 +50,17 @@ class Discovery:
         """Poll the replacement sources if there are any, else those of the spec. Search for others if need be.
 
         A failing source is counted and does not stop the others. Raises IndexUnavailable.
+
+        A long Crawl-delay may allow a crawl only one request. Successive crawls then read the sources in parts, and
+        as many crawls after them read none, so that the pages get their turn.
         """
         await self._poller.load_state()
         self._state = self._poller.previous  # it becomes the state for the next crawl
+        if await self._is_turn_of_pages():
+            await self._use_turn_of_pages()
+            return
         replacements = () if self._state.is_failing(self.now) else self._state.found
-        works = await self._poller.poll_all(replacements or self.spider.sources)
+        works = await self._poller.poll_in_parts(replacements or self.spider.sources)
         if replacements and self.run.again:  # the user may have repaired the spec's own sources
             works |= await self._poller.poll_all(self.spider.sources)
         counts = self.run.counts_for(self.spider.name)
@@ -62,13 +68,36 @@ class Discovery:
         if works and not replacements:
             self._state = replace(self._state, found=())
         is_host_down = bool(self.spider.sources) and self._poller.failure_reasons <= HOST_FAILURES
-        if works:
+        is_partial = self._poller.is_continuing or bool(self._poller.unread)
+        if works and not is_partial:
             await self._check_quiet_sources()
-        elif not is_host_down and self.spider.has_own_home and self._state.may_search(self.now):
+        elif not works and not is_host_down and self.spider.has_own_home and self._state.may_search(self.now):
             works = await self._search_replacement()
         await self._handle_gaps()
         self._check_reach()
         await self._save_state(works=works)
+        if self._state.unread or await self._is_turn_of_pages():
+            counts.pause_s = 0.0  # the next crawl goes on with this one's work
+
+    async def _is_turn_of_pages(self) -> bool:
+        if not self._state.page_turns or self._state.unread or self.run.again:
+            return False
+        return bool(await self.run.due(self.spider.name, 1))
+
+    async def _use_turn_of_pages(self) -> None:
+        state = replace(self._state, page_turns=self._state.page_turns - 1)
+        self.run.counts_for(self.spider.name).pause_s = 0.0 if state.page_turns else state.pause_s
+        await asyncio.to_thread(state.save, self.run.index, self.spider.name)
+
+    def _with_poll(self, state: DiscoveryState, *, works: bool) -> DiscoveryState:
+        poller = self._poller
+        began = state.unread_since if poller.is_continuing else self.now
+        if not poller.is_continuing:
+            state = replace(state, page_turns=0)
+        is_whole = works and poller.has_read_all
+        state = state.with_poll(self.now, works=works)
+        is_out_of_time = self.run.is_out_of_time(self.spider.name)
+        return state.with_part_of_poll(began if is_whole else None, poller.unread, is_out_of_time=is_out_of_time)
 
     def _check_reach(self) -> None:
         """Say once that a raised limit won't bring the older pages, because a crawl stops at those that it knows."""
@@ -169,11 +198,12 @@ class Discovery:
         activity = {url: value for url, value in self._state.activity.items() if url in urls_in_use}
         state = self._state.with_next_pause(self.now, self._poller.reader.has_gap)
         state = replace(
-            state.with_poll(self.now, works=works, has_read_all=self._poller.has_read_all),
+            self._with_poll(state, works=works),
             domains=tuple(sorted(self.spider.moved_to)),
             seen=seen | hash_feed_items(self._poller.reader.feed_links),
             gaps={feed: start for feed, start in self._poller.reader.gaps.items() if feed in urls_in_use},
             activity=activity | self._poller.activity,
         )
+        self._state = state
         self.run.counts_for(self.spider.name).pause_s = state.pause_s
         await asyncio.to_thread(state.save, self.run.index, self.spider.name)

@@ -45,6 +45,9 @@ class DiscoveryState:
     all_worked: the last poll that read every source to its end.
     failing_since: the first poll after `worked`, if there was one.
     earlier_gaps: those before `unfilled_gap`, oldest first, so that their days stay incomplete.
+    unread: by source URL, its documents for which a long Crawl-delay has left no time. The next crawl reads only these.
+    unread_since: when the poll began that has left them. It is None if another of its documents has failed.
+    page_turns: how many crawls skip the sources after that, because reading them has left no time for pages.
     """
 
     spec: str = ""
@@ -65,6 +68,9 @@ class DiscoveryState:
     all_worked: datetime | None = None
     failing_since: datetime | None = None
     earlier_gaps: tuple[tuple[datetime, datetime], ...] = ()
+    unread: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    unread_since: datetime | None = None
+    page_turns: int = 0
 
     @classmethod
     def load(cls, index: Index, site: str, sources: Iterable[Source]) -> Self:
@@ -92,15 +98,23 @@ class DiscoveryState:
         """Forget the times of the last poll if the clock was ahead then."""
         if self.looked is None or self.looked <= now + MAX_CLOCK_SKEW:
             return self
-        without_polls = replace(self, looked=None, worked=None, all_worked=None, failing_since=None)
+        without_polls = replace(self, looked=None, worked=None, all_worked=None, failing_since=None, unread={})
         return replace(without_polls, sought=None, pause_s=None, activity={})
 
-    def with_poll(self, now: datetime, *, works: bool, has_read_all: bool) -> Self:
+    def with_poll(self, now: datetime, *, works: bool) -> Self:
         """Record a poll that began at *now*. works: it could read a source."""
         if not works:
             return replace(self, looked=now, failing_since=self.failing_since or now)
-        all_worked = now if has_read_all else self.all_worked
-        return replace(self, looked=now, worked=now, all_worked=all_worked, failing_since=None)
+        return replace(self, looked=now, worked=now, failing_since=None)
+
+    def with_part_of_poll(
+        self, began: datetime | None, unread: Mapping[str, tuple[str, ...]], *, is_out_of_time: bool
+    ) -> Self:
+        """Record a crawl's part of a poll that may take several. began: None if one of the documents has failed."""
+        page_turns = self.page_turns + 1 if is_out_of_time else 0
+        if unread:
+            return replace(self, unread=unread, unread_since=began, page_turns=page_turns)
+        return replace(self, unread={}, unread_since=None, page_turns=page_turns, all_worked=began or self.all_worked)
 
     def with_unfilled_gap(self, start: datetime, end: datetime) -> Self:
         """Record a gap that no source could fill."""

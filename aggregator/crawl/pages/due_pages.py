@@ -11,6 +11,7 @@ from aggregator.crawl.discovery.site import Site
 from aggregator.crawl.discovery.sources import Discovery
 from aggregator.crawl.pages.excluded_pages import ExcludedPages, is_excluded
 from aggregator.crawl.pages.refetching import find_pages_to_refetch, find_recent_pages
+from aggregator.fetch.reason_groups import LONG_DELAY
 from aggregator.model import PageRecord
 from aggregator.pipeline import recheck
 from aggregator.pipeline.run import Run
@@ -76,6 +77,8 @@ class DuePages:
 
 def _may_need_entry(record: PageRecord) -> bool:
     """Whether a page has failed before, or is left over from a feed. Its entry may then become the story."""
+    if record.last_failure == LONG_DELAY:  # it has only its headline, and is to be read together with its entry
+        return True
     return record.story is None and bool(record.failures or (record.listed and not record.checked))
 
 

@@ -10,7 +10,7 @@ from queue import Empty, SimpleQueue
 
 from aggregator.crawl.schedule.job import Job
 from aggregator.crawl.schedule.once_logger import OnceLogger
-from aggregator.crawl.schedule.runner import JobExit, JobRunner
+from aggregator.crawl.schedule.runner import MAX_WAITING_JOBS, JobExit, JobRunner
 from aggregator.crawl.schedule.timing.plan import RELOAD_S, Plan, cache_plan
 from aggregator.errors import describe_error
 from aggregator.index.base import Index
@@ -46,7 +46,7 @@ class Daemon:
 
     def run(self) -> None:
         """Run until `stop` is called. Then stop the running jobs and wait for them."""
-        with ThreadPoolExecutor(self._concurrency, "job") as pool:
+        with ThreadPoolExecutor(self._concurrency + MAX_WAITING_JOBS, "job") as pool:
             while not self._is_stopping:
                 try:
                     for job in self._wait_for_due_jobs():
@@ -69,8 +69,8 @@ class Daemon:
         """
         with self._open_index() as index:
             while not self._is_stopping:
-                free_slots = self._concurrency - len(self._running)
-                if free_slots:
+                free_slots = self._concurrency - len(self._running.keys() - self._runner.waiting_jobs)
+                if free_slots > 0:
                     now = datetime.now(UTC)
                     due_jobs = self._load_plan().due(index, now)
                     jobs = [job for job in due_jobs if self._can_start(job, now)]

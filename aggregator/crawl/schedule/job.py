@@ -12,6 +12,8 @@ MAINTENANCE_JOB_NAMES = ("heat", "alerts", "digest", "newcomers", "health", "ret
 ESSENTIAL_JOBS = ("alerts", "health")
 DEFAULT_JOBS = ("alerts", "digest", "newcomers", "health", "retention", "compaction")  # those that a new project runs
 SCHEDULER_VARIABLE = "CELEBRITY_AGGREGATOR_JOB"  # is set in the environment of a job that a scheduler has started
+# A crawl prints this line to tell its scheduler that it will spend most of its time waiting.
+WAITING_LINE = "waiting for a long Crawl-delay"
 
 OMITTED_JOBS_ADVICE = 'list every job in JOBS, with "" as the schedule of those that you don\'t want'
 

@@ -5,14 +5,16 @@ import signal
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from tempfile import TemporaryFile
 from threading import Lock, Thread
 from typing import IO
 
 from aggregator.crawl.schedule.forking import ForkedCommand, ForkServer
-from aggregator.crawl.schedule.job import command
+from aggregator.crawl.schedule.job import WAITING_LINE, command
 from aggregator.crawl.schedule.job_summary import NOT_DUE, NOTHING_TO_DO, summarise_output
 from aggregator.utils.parent_exit import reap_process_group
 
@@ -20,6 +22,7 @@ NORMAL_STATUSES = frozenset({0, 3, 130})  # done; done, but a site failed; inter
 DRAIN_S = 25.0  # the time between SIGTERM and SIGKILL, in which a crawl waits for the responses to its open requests
 POLL_S = 0.5
 MAX_OUTPUT_BYTES = 64 << 10
+MAX_WAITING_JOBS = 32  # each is a process that needs memory, so further ones keep their places
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,8 +71,15 @@ class JobRunner:
         self._drain_s = drain_s
         self._fork_server = fork_server
         self._processes: set[_ProcessGroup | ForkedCommand] = set()
+        self._waiting: dict[_ProcessGroup | ForkedCommand, str] = {}  # the names of their jobs
         self._lock = Lock()
         self._is_stopping = False
+
+    @property
+    def waiting_jobs(self) -> set[str]:
+        """The running crawls that obey a long Crawl-delay. They hardly work, so they take none of CRAWLS_AT_ONCE."""
+        with self._lock:
+            return set(self._waiting.values())
 
     def run(self, job: str) -> JobExit:
         """Run a job and wait for it."""
@@ -81,10 +91,11 @@ class JobRunner:
                 process = self._start(job, output)
                 self._processes.add(process)
             try:
-                timed_out = self._wait(process)
+                timed_out = self._wait(process, on_poll=partial(self._note_if_waiting, job, process, output))
             finally:
                 with self._lock:
                     self._processes.discard(process)
+                    self._waiting.pop(process, None)
             if isinstance(process, _ProcessGroup):  # as process 1 of a container, we inherit the job's orphans
                 Thread(target=reap_process_group, args=(process.pid,), daemon=True).start()
             if timed_out:
@@ -92,7 +103,7 @@ class JobRunner:
             else:
                 output.seek(0)
                 stdout = output.read(MAX_OUTPUT_BYTES).decode(errors="replace")
-                summary = summarise_output(job, stdout)
+                summary = summarise_output(job, stdout.replace(WAITING_LINE, ""))
         took_s = time.monotonic() - start
         return JobExit(job, process.returncode, summary, took_s, was_stopped=timed_out or self._is_stopping)
 
@@ -111,7 +122,13 @@ class JobRunner:
         arguments = [sys.executable, "-m", "aggregator.crawl.schedule.child_process", str(os.getpid()), *command(job)]
         return _ProcessGroup(arguments, stdin=subprocess.DEVNULL, stdout=output, start_new_session=True)
 
-    def _wait(self, process: _ProcessGroup | ForkedCommand) -> bool:
+    def _note_if_waiting(self, job: str, process: _ProcessGroup | ForkedCommand, output: IO[bytes]) -> None:
+        printed = os.pread(output.fileno(), MAX_OUTPUT_BYTES, 0)  # `seek` would move the position at which it writes
+        with self._lock:
+            if WAITING_LINE.encode() in printed and len(self._waiting) < MAX_WAITING_JOBS:
+                self._waiting[process] = job
+
+    def _wait(self, process: _ProcessGroup | ForkedCommand, on_poll: Callable[[], None]) -> bool:
         """Wait until a process has ended, and return whether it was stopped for exceeding the time limit.
 
         A process that is still alive `drain_s` after SIGTERM is killed.
@@ -123,6 +140,7 @@ class JobRunner:
             with suppress(subprocess.TimeoutExpired):
                 process.wait(POLL_S)
                 return timed_out
+            on_poll()
             now = time.monotonic()
             if kill_at is not None:
                 if now > kill_at:

@@ -50,12 +50,12 @@ def _describe_status(history: CrawlHistory, now: datetime, zone: ZoneInfo) -> st
 def _describe_long_delay(history: CrawlHistory) -> str:
     left = 0
     for latest in history.recent[-1:]:
-        left = latest.failed.get(LONG_DELAY, 0) + latest.discovery_failed.get(LONG_DELAY, 0)
+        left = sum(reasons.get(LONG_DELAY, 0) for reasons in (latest.failed, latest.discovery_failed, latest.headlines))
     if not left:
         return ""
     return (
         f"{history.site} has such a long Crawl-delay in its robots.txt that its last crawl had no time for "
-        f"{pluralize(left, 'request')}; if that goes on, raise CRAWL_LIMIT_S"
+        f"{pluralize(left, 'request')}; they stay due, and a higher CRAWL_LIMIT_S lets each crawl make more"
     )
 
 

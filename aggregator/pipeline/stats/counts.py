@@ -4,7 +4,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from aggregator.fetch.reason_groups import PAUSED
+from aggregator.fetch.reason_groups import LONG_DELAY, PAUSED
 from aggregator.pipeline.stats.backfill_report import BackfillReport
 
 COUNTS = (
@@ -71,7 +71,7 @@ class CrawlCounts:
     failed: Counter[str] = field(default_factory=Counter)
     headlines: Counter[str] = field(default_factory=Counter)
     discovery_failed: Counter[str] = field(default_factory=Counter)
-    pause_s: float | None = None  # the maximum wait for the next crawl, set if this one missed stories
+    pause_s: float | None = None  # the maximum wait for the next crawl, set if this one missed stories or left work
     has_same_source: bool = False  # a source that listed stories before is unchanged
     held: str = ""  # why this crawl skipped the site; usually, another process was crawling it
     scripted: int = 0
@@ -126,8 +126,15 @@ class CrawlCounts:
         return not self.fetched and not PAGE_FAULTS.issuperset(self.failed)
 
     @property
+    def has_only_read_sources(self) -> bool:
+        """Whether a long Crawl-delay has left time for nothing but a source. The next crawl goes on from there."""
+        return bool(self.sources) and not self.fetched and set(self.all_failures) == {LONG_DELAY}
+
+    @property
     def is_failed(self) -> bool:
         """Whether every source or every page failed."""
+        if self.has_only_read_sources:
+            return False
         return bool(self.discovery_failed and not self.sources) or self.has_only_failed_pages
 
     @property

@@ -53,7 +53,7 @@ ADVICE: Final[Mapping[SiteStatus, str]] = {
 }
 ADVICE_BY_REASON: Final[Mapping[str, str]] = {  # it replaces that of the status
     Consent.reason: "we accept no cookies for you; if you consent, send the site's cookie from a downloader middleware",
-    LONG_DELAY: "their robots.txt asks for long waits between requests; raise CRAWL_LIMIT_S to give their crawls time",
+    LONG_DELAY: "their robots.txt asks for long waits; the pages stay due, and a higher CRAWL_LIMIT_S fetches more",
     "forbidden address": "if you trust an address on your own network, add its HOST:PORT to ALLOWED_PRIVATE_HOSTS",
     NoText.reason: f"their pages are too short ({LENGTH_RULE}); see them: `aggregator sites check NAME`",
     # This may also be a wall or an error page.
@@ -112,6 +112,8 @@ def _new_state(status: SiteStatus, counts: CrawlCounts) -> SiteState:
 
 def site_status(counts: CrawlCounts) -> SiteStatus | None:
     """The status that one crawl shows by itself. None if it made no request, or was stopped too early."""
+    if counts.has_only_read_sources:
+        return None
     if not _has_only_rechecks(counts):
         return _status_of_pages(counts)
     if _needs_browser(counts):

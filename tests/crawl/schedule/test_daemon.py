@@ -36,6 +36,7 @@ class FakeRunner:
     status: int = 0
     blocks: bool = False
     started_jobs: list[str] = field(default_factory=list)
+    waiting_jobs: set[str] = field(default_factory=set)
     running: int = 0
     max_running: int = 0
     all_started: Event = field(default_factory=Event)
@@ -82,6 +83,12 @@ def test_concurrency_is_limited_and_a_running_job_is_not_started_again() -> None
     run_daemon(runner, "a", "b", "c")
     assert runner.max_running == 2
     assert sorted(runner.started_jobs) == ["a", "b"]
+
+
+def test_a_crawl_that_waits_for_a_long_delay_takes_no_slot() -> None:
+    runner = FakeRunner(4, blocks=True, waiting_jobs={"a", "b"})
+    run_daemon(runner, "a", "b", "c", "d", "e")
+    assert sorted(runner.started_jobs) == ["a", "b", "c", "d"]
 
 
 def test_a_finished_job_frees_its_slot() -> None:

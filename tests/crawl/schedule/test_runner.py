@@ -11,8 +11,10 @@ from pathlib import Path
 import pytest
 
 from aggregator.crawl.schedule import runner
+from aggregator.crawl.schedule.job import WAITING_LINE
 from aggregator.crawl.schedule.runner import JobExit, JobRunner
 from tests.support.forked import make_python_path
+from tests.support.project import wait_until
 
 ROOT = Path(__file__).parents[2]
 
@@ -51,6 +53,17 @@ def test_the_output_and_exit_status_of_a_job_are_returned(program: Path) -> None
         "json",
     ]
     assert result.summary == str(arguments)
+
+
+def test_a_crawl_that_says_so_counts_as_waiting_until_it_ends(program: Path) -> None:
+    program.write_text(f"import signal\nprint({WAITING_LINE!r}, 'done', flush=True)\nsignal.pause()")
+    job_runner = JobRunner(60)
+    with ThreadPoolExecutor() as pool:
+        future = pool.submit(job_runner.run, "crawl quill")
+        wait_until(lambda: job_runner.waiting_jobs == {"crawl quill"})
+        job_runner.stop()
+    assert future.result().summary == "done"
+    assert job_runner.waiting_jobs == set()
 
 
 def test_a_crashed_job_is_reported_without_raising(program: Path) -> None:

@@ -17,6 +17,7 @@ from aggregator.crawl.schedule.job import Job
 from aggregator.crawl.schedule.tasks import Broker, BrokerUnavailable, create_celery_app, describe_worker_problem
 from aggregator.errors import BadSetting
 from tests.support.clock import NOON
+from tests.support.mock_site import MockSite
 from tests.support.ports import find_free_ports
 from tests.support.project import Project, wait_until
 from tests.support.redis_broker import start_redis
@@ -134,6 +135,27 @@ def test_a_worker_waits_while_redis_refuses_writes_and_then_resumes(config, tmp_
         broker.send(Job("alerts", NOON))
         wait_until(lambda: "alerts: 0 watches" in worker.read_stderr())
         assert "Frequent restarts" not in worker.read_stderr()
+    assert worker.process.poll() == 0
+
+
+def test_a_crawl_that_waits_for_a_long_delay_leaves_its_worker_free(config, tmp_path):
+    with ExitStack() as stack:
+        redis = start_redis(stack, tmp_path, persistent=False)
+        site = stack.enter_context(MockSite())
+        site.put("/robots.txt", "User-agent: *\nCrawl-delay: 600")
+        project = Project(tmp_path, site.address)
+        project.add_site("quay", feeds=(site.add_feed("/feed"),))
+        broker = Broker(with_broker(config, redis.url))
+        stack.callback(broker.app.close)
+        worker = project.start("worker", BROKER=redis.url, CRAWLS_AT_ONCE="1")
+        stack.callback(worker.process.wait, WAIT_LIMIT_S)
+        stack.callback(worker.process.send_signal, signal.SIGTERM)
+        broker.send(Job("crawl quay", NOON))
+        wait_until(lambda: site.requests)
+        broker.send(Job("alerts", NOON))
+        wait_until(lambda: "alerts: 0 watches" in worker.read_stderr())
+        assert "crawl quay: " not in worker.read_stderr()
+    assert "crawl quay: " in worker.read_stderr()
     assert worker.process.poll() == 0
 
 
