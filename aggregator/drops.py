@@ -184,6 +184,10 @@ class TakenDown(SoftError):
     """A page which says that its story was removed."""
 
 
+class ReplacedByNotice(TakenDown):
+    """A page which says so in words that count only because the text of its stored story is gone."""
+
+
 class Gone(Drop):
     """The URL of a story returned 404 or 410."""
 

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from aggregator.drops import Drop, Gone, LoginWall, NotFound, SoftError, TakenDown
+from aggregator.drops import Drop, Gone, LoginWall, NotFound, ReplacedByNotice, SoftError, TakenDown
 from aggregator.index import Index
 from aggregator.model import Absence, Page, PageRecord, Story
-from aggregator.revisions.removal import CONFIRMATION_DELAY, merge_absences, removal_time
+from aggregator.revisions.removal import CONFIRMATION_DELAY, NOTICE_REASON, merge_absences, removal_time
 from aggregator.utils.urls import canonical, story_id
 
 log = logging.getLogger(__name__)
@@ -102,6 +102,8 @@ def detect_absence(page: Page, drop: Drop) -> Absence | None:
     """Return the absence that a dropped page indicates for the story at its URL, or None."""
     if isinstance(drop, Gone):
         return Absence(page.fetched, f"http {page.status}")
+    if isinstance(drop, ReplacedByNotice):
+        return Absence(page.fetched, NOTICE_REASON)
     if isinstance(drop, TakenDown):
         return Absence(page.fetched, "taken down")
     if isinstance(drop, NotFound):

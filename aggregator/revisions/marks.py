@@ -1,13 +1,16 @@
 """Marks: warnings that a reader should see before trusting the text of a story."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime
+from textwrap import shorten
 from typing import Literal, get_args
 
-from aggregator.model import HEADLINE, Notice, NoticeKind, Story
+from aggregator.model import HEADLINE, Fetch, Notice, NoticeKind, Revision, Story
 
 Mark = Literal["removed", "retracted", "corrected", "silent", "headline"]
 MARKS: tuple[Mark, ...] = get_args(Mark)
+MAX_SHOWN_NOTICE_CHARS = 200
 
 
 def story_marks(story: Story) -> Iterator[Mark]:
@@ -36,6 +39,46 @@ def first_notice(story: Story, kinds: Iterable[NoticeKind]) -> tuple[datetime, s
             if notice.kind in notice_kinds:
                 return fetch.at, notice.text
     return None
+
+
+def shorten_notice(text: str) -> str:
+    """Return as much of a notice as stands beneath a headline."""
+    return shorten(text, MAX_SHOWN_NOTICE_CHARS, placeholder=" …")
+
+
+def text_before_retraction(story: Story) -> Story | Revision:
+    """Return the version of a story that its outlet has retracted, because a notice may have replaced it since.
+
+    Without a retraction, or without an earlier version, that is the story itself.
+    """
+    retraction = first_notice(story, ("retraction",))
+    if not retraction:
+        return story
+    retracted_at, _ = retraction
+    earlier = [revision for revision in story.revisions if revision.fetched < retracted_at]
+    return earlier[-1] if earlier else story
+
+
+def date_notices(fetches: Mapping[datetime, Fetch], texts: Mapping[str, Revision], new: Story) -> dict[datetime, Fetch]:
+    """Give the corrections and retractions of a fetched story to the earlier fetches whose texts already print them.
+
+    The rules of that time may have missed a notice, which must not count as new when a recheck finds it.
+    fetches: by time. texts: by hash.
+    """
+    dated = dict(fetches)
+    for notice in new.notices:
+        if notice.kind == "update":
+            continue
+        hashes = {text_hash for text_hash, text in texts.items() if _prints(text, notice)}
+        for at, fetch in dated.items():
+            if at < new.fetched and fetch.text_hash in hashes and notice not in fetch.notices:
+                dated[at] = replace(fetch, notices=(*fetch.notices, notice))
+    return dated
+
+
+def _prints(text: Revision, notice: Notice) -> bool:
+    is_in_headline = text.title.startswith(notice.text) or text.title.endswith(notice.text)
+    return is_in_headline or f"\n\n{notice.text}" in f"\n\n{text.body}"
 
 
 def remove_notices(body: str, notices: Iterable[Notice]) -> str:

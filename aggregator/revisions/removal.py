@@ -3,17 +3,24 @@
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from aggregator.model import Absence
+from aggregator.model import Absence, Story
 
 GONE_STATUSES = frozenset({404, 410})
 CONFIRMATION_DELAY = timedelta(hours=1)  # a broken deployment is usually fixed by then
-DELIBERATE_REASONS = frozenset({"http 410", "taken down"})
+NOTICE_REASON = "replaced by a notice"
+DELIBERATE_REASONS = frozenset({"http 410", "taken down", NOTICE_REASON})
 
 
 def merge_absences(first: Iterable[Absence], second: Iterable[Absence]) -> tuple[Absence, ...]:
     """Return the absences of both, oldest first. For equal timestamps, *second* wins."""
     by_time = {absence.at: absence for absence in (*first, *second)}
     return tuple(by_time[at] for at in sorted(by_time))
+
+
+def find_last_seen(story: Story) -> datetime | None:
+    """Return when a page last had the story. An earlier release may have stored a notice of removal as a fetch."""
+    notice_times = {absence.at for absence in story.absences if absence.reason == NOTICE_REASON}
+    return max((fetch.at for fetch in story.fetches if fetch.at not in notice_times), default=None)
 
 
 def removal_time(absences: Iterable[Absence], last_seen: datetime | None) -> datetime | None:

@@ -32,6 +32,19 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("retraction", "This article has been retracted."),
     ("retraction", "Retraction: We were wrong."),
     ("retraction", "We have retracted this story, as its source cannot be found."),
+    ("retraction", "After a review, we have decided to withdraw the article."),
+    ("retraction", "Much of it was copied. The Quay Lantern retracts the story."),
+    ("retraction", "Retraction 4 May 2026: The author has retracted this article."),
+    ("retraction", "Wir ziehen diesen Artikel hiermit zurück."),
+    ("retraction", "Hemos decidido retirar este artículo."),
+    ("retraction", "Nous avons décidé de retirer cet article."),
+    ("retraction", "Abbiamo deciso di ritirare questo articolo."),
+    ("retraction", "Retratação: a cantora não foi presa."),
+    ("correction", "An earlier version misstated her age."),
+    ("correction", "QuayLantern.com reported in May that she had left. We are happy to make clear that she has not."),
+    ("correction", "An article on 4 May said that she was fined. We apologise to her."),
+    ("correction", "On Monday we wrongly reported that she had left."),
+    ("correction", "Uma versão anterior desta matéria dizia quinta-feira."),
 )
 NON_NOTICES = (
     "Editor's note: This story discusses grief.",
@@ -46,18 +59,32 @@ NON_NOTICES = (
     "She updated her wardrobe in 2026.",
     "Updated 3 hours ago",
     "Actualizado hace 3 horas",
+    "“We have retracted this story,” the magazine wrote.",
+    "„Dieser Artikel wurde zurückgezogen“, schreibt das Blatt.",
+    "« Cet article a été retiré », indique le journal.",
+    "The magazine wrote: This article has been retracted.",
+    '"We regret the error, and will say more soon.',
+    "The Courier said that she was ill. The Courier has retracted this story.",
+    "The Courier said that she was ill. This report was retracted on Monday.",
+    "This report was later retracted.",
+    "This article has been temporarily withdrawn.",
+    "Her lawyer told Quay Lantern the story was wrong, and the magazine apologised.",
+    "Apology: The singer said sorry to her fans on Monday",
+    "We apologise for the delay in this report.",
     "",
 )
+OUTLET = "The Quay Lantern"
+STORY = ["She sang.", "She danced.", "She left.", "She slept."]
 
 
 @pytest.mark.parametrize(("kind", "line"), NOTICES)
 def test_a_notice_is_found_with_its_kind(kind: NoticeKind, line: str) -> None:
-    assert find_notices(["She sang.", f"  {line} "]) == (Notice(kind, line),)
+    assert find_notices(["She sang.", f"  {line} "], outlet=OUTLET) == (Notice(kind, line),)
 
 
 @pytest.mark.parametrize("line", NON_NOTICES)
 def test_a_line_that_only_resembles_a_notice_is_ignored(line: str) -> None:
-    assert find_notices([line]) == ()
+    assert find_notices([line], outlet=OUTLET) == ()
 
 
 def test_notices_are_deduplicated_and_limited_in_number() -> None:
@@ -69,3 +96,39 @@ def test_only_the_start_of_a_line_is_examined() -> None:
     (notice,) = find_notices(["Correction: " + "x" * 1_000_000])
     assert len(notice.text) == MAX_NOTICE_CHARS
     assert find_notices(["word " * MAX_NOTICE_CHARS + "This article has been retracted."]) == ()
+
+
+@pytest.mark.parametrize(
+    ("title", "notices"),
+    [
+        ("RETRACTED: Ida Umber buys a ferry", [("retraction", "RETRACTED:")]),
+        ("Ida Umber buys a ferry [Retracted]", [("retraction", "[Retracted]")]),
+        ("Correction: Ida Umber rents a ferry", [("correction", "Correction: Ida Umber rents a ferry")]),
+        ("Withdrawn: Ida Umber is seen in town", []),
+        ("Story about Ida Umber is retracted", []),
+    ],
+)
+def test_a_label_in_the_headline_is_a_notice(title, notices) -> None:
+    assert [(notice.kind, notice.text) for notice in find_notices([], title=title)] == notices
+
+
+@pytest.mark.parametrize(
+    ("body", "is_notice"),
+    [
+        ([*STORY[:2], "Correction: It was Friday.", *STORY[2:]], False),
+        ([*STORY, "The magazine has now added a correction.", "Correction: It was Friday."], False),
+        ([*STORY, "Correction: It was Friday."], True),
+        (["Correction: It was Friday.", *STORY], True),
+    ],
+)
+def test_a_block_quote_counts_only_as_a_labelled_note_that_nobody_introduces(body, is_notice) -> None:
+    assert bool(find_notices(body, body=body, quotations={"Correction: It was Friday."})) == is_notice
+
+
+def test_a_paragraph_that_another_introduces_is_a_quotation() -> None:
+    assert find_notices(["The magazine wrote on its site:", "We have retracted this story."]) == ()
+
+
+def test_an_apology_in_the_middle_of_a_story_is_no_notice() -> None:
+    body = [*STORY[:2], "We published our book in May. We apologise to our fans.", *STORY[2:]]
+    assert find_notices(body, body=body) == ()

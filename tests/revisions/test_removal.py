@@ -27,7 +27,7 @@ def make_page(url: str = URL, *, requested: str = URL, status: int = 200) -> Pag
 
 @pytest.mark.parametrize("reason", sorted(REASONS))
 def test_a_single_absence_counts_only_if_the_removal_is_deliberate(reason: str) -> None:
-    expected = NOON if reason in ("http 410", "taken down") else None
+    expected = NOON if reason in ("http 410", "taken down", "replaced by a notice") else None
     assert removal_time([make_absence(reason)], NOON - CONFIRMATION_DELAY) == expected
 
 

@@ -326,7 +326,7 @@ def _is_error_notice(story: Story, stored: Story, headline: Headline | None) -> 
     is_announced_by_feed = headline is not None and headline.title == story.title
     if is_announced_by_feed or _has_date_on_page(story, stored) or HEADLINE in (story.kind, stored.kind):
         return False
-    if last_fetch(story).is_selector_change:
+    if last_fetch(story).is_selector_change or story.is_withdrawn:  # a retraction need not repeat its story
         return False
     if any(fetch.at == story.fetched and fetch.source == SPIDER for fetch in stored.fetches):
         return False  # the page was accepted when it was fetched, and its selectors may have been corrected since

@@ -24,3 +24,15 @@ def test_a_retracted_story_keeps_its_text_and_the_notice(paragraphs, head):
 def test_a_retraction_in_place_of_the_story_is_a_removal(rest):
     with pytest.raises(TakenDown):
         extract_story(make_article(f"<p>{RETRACTION}</p><p>{rest}</p>", DATE))
+
+
+@pytest.mark.parametrize(
+    "quotation",
+    [
+        "<p>Its page now says “This article has been removed.”</p>",
+        "<blockquote>This article has been removed.</blockquote>",
+    ],
+)
+def test_a_short_story_that_quotes_a_removal_is_kept(quotation):
+    story = extract_story(make_article(f"<p>{PARAGRAPHS[0]}</p>{quotation}<p>{PARAGRAPHS[1]}</p>", DATE))
+    assert PARAGRAPHS[0] in story.body
