@@ -10,6 +10,7 @@ from openpyxl import load_workbook
 import aggregator
 from aggregator.claims.stage import label_claim
 from aggregator.index import open_index
+from aggregator.model import Fetch, Notice
 from aggregator.python_api.mcp_server import AssistantTools
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.cli import CliRunner
@@ -31,6 +32,8 @@ SITUATIONS = {
     OTHERS[4]: ("found dead at lighthouse", "is alive, says agent"),
 }
 IN_TWO_EVENTS = OTHERS[4]
+RETRACTED_NAME, RETRACTED_CLAIM = OTHERS[13], "charged with theft of a ferry"
+NOTICE = Notice("retraction", "We have retracted this story, because its source has lied.")
 VIEWS = [
     ("page", f"/?day={YESTERDAY}&celebrity={{person}}"),
     ("page", f"/?{MONTH}&celebrity={{person}}"),
@@ -72,6 +75,17 @@ def make_stories():
             yield from make_event(TODAY, f"{name} {later}", site="latecomer", **fields | {"thread": None})
         elif later:
             yield from make_event(TODAY, f"{name} {later}", event=title, site="latecomer", **fields)
+    yield from make_retracted_event()
+
+
+def make_retracted_event():
+    """Four outlets have the same news, and one of them retracts its report."""
+    title = f"{RETRACTED_NAME} {RETRACTED_CLAIM}"
+    fields = {"is_history": False, "thread": story_id(title)[:12], "fetched": NOW.now, "first_seen": NOW.now}
+    first, second, third = make_event(YESTERDAY, title, 3, **fields)
+    yield from (first, second, third)
+    fields |= {"published": second.published, "notices": (NOTICE,), "fetches": (Fetch(NOW.now, "", (NOTICE,)),)}
+    yield from make_event(YESTERDAY, f"{RETRACTED_NAME} is a thief", event=title, site="hasty", **fields)
 
 
 class Views:
@@ -107,7 +121,7 @@ def views(request, tmp_path_factory):
 @pytest.fixture(scope="module")
 def people_file(tmp_path_factory):
     path = tmp_path_factory.mktemp("people") / "people.toml"
-    path.write_text("".join(f'[[person]]\nname = "{name}"\n' for name in SITUATIONS))
+    path.write_text("".join(f'[[person]]\nname = "{name}"\n' for name in (*SITUATIONS, RETRACTED_NAME)))
     return path
 
 
@@ -118,6 +132,15 @@ def test_a_view_has_the_caveat_of_each_headline(views, kind, view, people_file, 
         id = story_id(f"{name} {claim}")
         text = getattr(views, kind)(view.format(person=make_named_person(name).id, story=id, thread=id[:12]))
         assert (f"{name} {later}" if later else "Unnamed source") in text
+
+
+@pytest.mark.parametrize(("kind", "view"), VIEWS)
+def test_a_view_quotes_the_retraction_of_another_report(views, kind, view, people_file, monkeypatch):
+    monkeypatch.setenv("AGGREGATOR_PEOPLE_FILE", str(people_file))
+    id = story_id(f"{RETRACTED_NAME} {RETRACTED_CLAIM}")
+    text = getattr(views, kind)(view.format(person=make_named_person(RETRACTED_NAME).id, story=id, thread=id[:12]))
+    assert "Another report was retracted" in text
+    assert NOTICE.text in text
 
 
 def test_a_death_that_was_taken_back_is_no_recent_report(views):

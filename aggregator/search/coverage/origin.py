@@ -13,6 +13,7 @@ from datetime import UTC, timedelta, tzinfo
 from itertools import dropwhile
 from statistics import median
 
+from aggregator.revisions.marks import story_marks
 from aggregator.search.coverage.cues import join_names
 from aggregator.search.coverage.prepared_stories import OutletReport
 from aggregator.search.coverage.results import Origin
@@ -31,6 +32,15 @@ Crediting = dict[str, list[OutletReport]]  # the reports that credit an outlet f
 
 def find_origin(reports: Sequence[OutletReport], zone: tzinfo = UTC) -> Origin:
     """reports: at least one, in order of publication. zone: the time zone of the times in the explanation."""
+    origin = _choose_origin(reports, zone)
+    own_reports = (report for report in reports if report.outlet == origin.outlet or report.id == origin.earliest)
+    first = next(own_reports, None)
+    if first and "retracted" in story_marks(first.story):  # it earns no credit, and no other outlet was first
+        return Origin(f"{first.name} has retracted its story")
+    return origin
+
+
+def _choose_origin(reports: Sequence[OutletReport], zone: tzinfo) -> Origin:
     originals = _drop_outliers([report for report in reports if report.copy_of is None] or list(reports))
     crediting = _collect_credits(originals)
     leaders = _most_credited(crediting, originals)

@@ -12,6 +12,7 @@ from aggregator.index.base import Index, Search
 from aggregator.index.prefetch import prefetching
 from aggregator.index.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of, match_ids
 from aggregator.model import Story
+from aggregator.revisions.marks import story_marks
 from aggregator.search.ranking.caveats import NO_CAVEATS, Caveats, find_caveats
 from aggregator.search.ranking.death_turns import read_death_turns
 from aggregator.search.ranking.events import NOT_WITHDRAWN, group_by_event
@@ -92,7 +93,7 @@ def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[s
 
 
 def read_follow_ups(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
-    """Return the denials, the possible outcomes and the latest stories of these stories' events, by event id.
+    """Return the denials, retracted stories, possible outcomes and latest stories of these stories' events, by id.
 
     They are in order of publication. This takes one request, and a second if busy events crowd out the others.
     """
@@ -118,9 +119,9 @@ def read_counted_events(index: Index, shown: Sequence[Story], sizes: Mapping[str
 def _read_whole_events(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
     if not shown:
         return {}
-    others = all_of(_match_events(shown), Not(match_ids(story.id for story in shown)))
+    others = all_of(_match_clusters(shown), Not(match_ids(story.id for story in shown)))
     hits = index.search(Search(others, "newest", MAX_SMALL_EVENT * len(shown), deduplicated=False)).hits
-    return group_by_event(in_order([*shown, *(hit.story for hit in hits)]))
+    return _group_with_retracted([*shown, *(hit.story for hit in hits)])
 
 
 def _search_events(index: Index, shown: Sequence[Story], *, only_denials: bool) -> dict[str, list[Story]]:
@@ -141,7 +142,13 @@ def _search_events(index: Index, shown: Sequence[Story], *, only_denials: bool) 
             repeats += [replace(build([lead]), limit=MIN_EVENT_STORIES) for lead in _find_crowded_out(batch, results)]
     for results in run_searches(index, repeats):
         stories += results
-    return group_by_event(in_order(stories))
+    return _group_with_retracted(stories)
+
+
+def _group_with_retracted(stories: Sequence[Story]) -> dict[str, list[Story]]:
+    """Return each story once, by event id and oldest first. A withdrawn one stays only if it was retracted."""
+    by_id = {story.id: story for story in stories if not story.is_withdrawn or "retracted" in story_marks(story)}
+    return group_by_event(sorted(by_id.values(), key=lambda story: (story.time, story.id)))
 
 
 def _find_crowded_out(leads: Sequence[Story], results: Sequence[Story]) -> list[Story]:
@@ -150,7 +157,9 @@ def _find_crowded_out(leads: Sequence[Story], results: Sequence[Story]) -> list[
 
 
 def _search_denials(leads: Sequence[Story]) -> Search:
-    query = all_of(_match_events(leads), Exact("is", "denied"))
+    """Retracted stories are as rare as denials, so they share this search."""
+    is_denial = all_of(Exact("is", "denied"), NOT_WITHDRAWN)
+    query = all_of(_match_clusters(leads), any_of((is_denial, Exact("is", "retracted"))))
     return Search(query, "newest", MAX_DENIALS, deduplicated=False)
 
 
@@ -171,4 +180,8 @@ def _match_period(lead: Story) -> Node:
 
 
 def _match_events(leads: Sequence[Story]) -> Node:
-    return all_of(any_of(Exact("cluster", lead.event_id) for lead in leads), NOT_WITHDRAWN)
+    return all_of(_match_clusters(leads), NOT_WITHDRAWN)
+
+
+def _match_clusters(leads: Sequence[Story]) -> Node:
+    return any_of(Exact("cluster", lead.event_id) for lead in leads)

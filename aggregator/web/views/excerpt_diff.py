@@ -1,14 +1,17 @@
 """Shows the passages in which two texts of a story differ, in no more room than an excerpt takes."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from aggregator.digest.excerpt import MAX_CHARS, MAX_SHARE
 from aggregator.revisions.worddiff import DiffSegment, diff
 from aggregator.utils.printable import sanitize
+from aggregator.utils.sentences import split_sentences
 
 MAX_COMPARED_CHARS = 8000  # of each version, from the first difference on
 MIN_MOVED_WORDS = 5  # fewer words may be somewhere in the other version by chance
+MIN_REWRITTEN_WORDS = 15  # a smaller change is easy to read word by word
 MIN_CUT_CHARS = 40  # a long change is cut to leave room for the others, but not to less than this
 # The characters of each change, and the words on each side of it. The first layout in which all changes fit is used.
 LAYOUTS = ((MAX_CHARS, 5), (MAX_CHARS, 2), (240, 2), (140, 2), (100, 2), (70, 1), (MIN_CUT_CHARS, 1))
@@ -18,6 +21,7 @@ ELLIPSIS = DiffSegment("same", "…")
 def diff_excerpts(earlier_body: str, later_body: str, edit_count: int = 1) -> tuple[DiffSegment, ...]:
     """Return what the outlet has deleted or added, with a few words around it, on one line.
 
+    After a rewrite, that is only the opening of the earlier text.
     edit_count: how many edits the story has. Their passages together never have more than MAX_SHARE of its length.
     """
     earlier, later = _sanitize_paragraphs(earlier_body), _sanitize_paragraphs(later_body)
@@ -25,11 +29,32 @@ def diff_excerpts(earlier_body: str, later_body: str, edit_count: int = 1) -> tu
     if all(segment.op == "same" for segment in segments):
         return ()
     max_chars = min(MAX_CHARS, int(MAX_SHARE * max(len(earlier), len(later)) / edit_count))
+    if _is_rewrite(segments) and (opening := _show_opening(earlier, later, max_chars)):
+        return opening
     for max_change_chars, context in LAYOUTS:
         passages = list(_select_passages(segments, max_change_chars, context))
         if sum(len(passage.text.strip()) for passage in passages) <= max_chars:
             break
     return tuple(_join(_limit(passages, max_chars)))
+
+
+def _is_rewrite(segments: Sequence[DiffSegment]) -> bool:
+    """Return whether two texts share little but single words. Their differences would be a row of fragments."""
+    words = Counter[str]()
+    for segment in segments:
+        count = len(segment.text.split())
+        is_chance = segment.op == "same" and count < MIN_MOVED_WORDS
+        words.update(dict.fromkeys(("gone", "new") if is_chance else (segment.op,), count))
+    changed_count = min(words["gone"], words["new"])
+    return changed_count >= MIN_REWRITTEN_WORDS and changed_count > 2 * words["same"]
+
+
+def _show_opening(earlier: str, later: str, max_chars: int) -> tuple[DiffSegment, ...]:
+    """Return the start of the earlier text, with the sentences that are gone. It is empty if all are still there."""
+    sentences = split_sentences(earlier[:MAX_COMPARED_CHARS])
+    segments = (DiffSegment("same" if sentence in later else "gone", sentence) for sentence in sentences)
+    opening = tuple(_join(_limit(segments, max_chars)))
+    return opening if any(segment.op == "gone" for segment in opening) else ()
 
 
 def _sanitize_paragraphs(body: str) -> str:

@@ -9,7 +9,7 @@ import pytest
 
 from aggregator.attribution import Attributor, Outlets
 from aggregator.clusters import profile
-from aggregator.model import Attribution, Mention, Story, TaggedPerson
+from aggregator.model import Attribution, Fetch, Mention, Notice, Story, TaggedPerson
 from aggregator.search.coverage import Origin, analyse_coverage
 from aggregator.search.coverage.origin import UNCLEAR
 from tests.support.coverage import make_credit, make_story_at_url
@@ -37,6 +37,16 @@ def find_origin(outlets: Outlets) -> FindOrigin:
         return analyse_coverage("c", stories, outlets, zone).origin
 
     return find
+
+
+@pytest.mark.parametrize("credits", [(), (make_credit("people"),)])
+def test_a_retracted_story_is_neither_first_nor_earliest(find_origin: FindOrigin, credits) -> None:
+    first = make_story_at_url("https://people.com/news", "", "", fetched_min=0, published_min=0)
+    others = [make_dated_story(name, 30, *credits) for name in ("gab", "quay")]
+    assert "People" in find_origin(first, *others).shown_reason
+    notices = (Notice("retraction", "We have retracted this story."),)
+    origin = find_origin(replace(first, fetches=(Fetch(first.fetched, "", notices),)), *others)
+    assert (origin.shown_reason, origin.name, origin.is_established) == ("", None, False)
 
 
 def test_a_credited_outlet_is_first_even_if_another_story_is_earlier(find_origin: FindOrigin) -> None:

@@ -47,8 +47,19 @@ def test_the_end_of_the_compared_part_is_no_change() -> None:
     assert render([" ".join([BOAT, *LONG])], [" ".join([BOAT.replace("red", "dark red"), *LONG])]).count("[") == 1
 
 
-def test_a_text_that_was_replaced_shows_some_of_both() -> None:
-    assert [segment.op for segment in diff_excerpts("one " * 500, "two " * 500)] == ["gone", "same", "new", "same"]
+def test_after_a_rewrite_the_earlier_opening_is_shown() -> None:
+    opening = "Odessa Quill was taken to the hospital on the island on Monday."
+    earlier = f"{opening} " + "Her agent would not say more about it. " * 6
+    later = "Odessa Quill has left for the mainland on a ferry. " + "A neighbour saw her wave to the crowd there. " * 6
+    gone, ellipsis = diff_excerpts(earlier, later)
+    assert (gone.op, ellipsis.text) == ("gone", " …")
+    assert gone.text.startswith(f"{opening} Her agent")
+
+
+def test_a_sentence_that_a_rewrite_has_kept_is_not_shown_as_deleted() -> None:
+    opening = "Odessa Quill is in hospital."
+    kept, gone, _ = diff_excerpts(f"{opening} " + "One more old line. " * 30, f"{opening} " + "It is all new. " * 30)
+    assert (kept.op, kept.text, gone.op) == ("same", opening, "gone")
 
 
 def test_the_passages_are_bounded_and_nothing_that_stayed_is_marked(rng: Random) -> None:
