@@ -146,6 +146,16 @@ def test_an_export_from_before_the_move_does_not_bring_it_back(history):
     assert stored_posts(history) == {successor}
 
 
+def test_a_post_stays_down_under_a_new_headline_and_url_without_an_id_in_the_feed(history):
+    (post,) = play(history, "")
+    assert not any(fetch.feed_id for story in history.stories() for fetch in story.fetches)
+    take_down_url(history, post.urls[-1])
+    history.outlet.retitle(post)
+    history.outlet.rename(post)
+    crawl(history)
+    assert describe_remains(history)[:2] == (set(), [])
+
+
 def test_the_story_that_took_the_old_url_is_still_crawled(history):
     moved, successor = play(history, "move new")
     take_down_url(history, moved.urls[-1])
