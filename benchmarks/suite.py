@@ -21,7 +21,8 @@ QUICK = (
 )  # fmt: skip
 SLOW = (
     "alerts", "backfill", "commands", "copying", "crawl", "daemon", "day", "editorial", "export_changes", "failover",
-    "faults", "growth", "hiding", "memory", "packing", "report", "scale", "schedule", "urgent_alerts", "web", "year",
+    "faults", "growth", "hiding", "memory", "packing", "report", "scale", "schedule", "takedowns", "urgent_alerts",
+    "web", "year",
 )  # fmt: skip
 SKIPPED = {
     **dict.fromkeys(SLOW, "not within the 30 minutes; run it by name"),
@@ -30,7 +31,7 @@ SKIPPED = {
 }
 WITHOUT_DATA = (
     "backfill", "commands", "copying", "daemon", "export_changes", "failover", "faults", "growth", "hiding", "report",
-    "scale", "schedule", "web",
+    "scale", "schedule", "takedowns", "web",
 )  # fmt: skip
 # The floors that a benchmark measures only with an option, which the suite doesn't pass.
 OPTIONAL_FLOORS = {
