@@ -28,6 +28,7 @@ from aggregator.index.query.nodes import (
     all_of,
     any_of,
     wanted_leaves,
+    wanted_values,
 )
 
 MAX_STORIES = 5  # stories that are offered
@@ -84,14 +85,8 @@ def _only_excludes(node: Node) -> bool:
 def _without(node: Node, dropped: Collection[str]) -> Node | None:
     """The query without these conditions. None if nothing is left of it."""
     match node:
-        case And(parts) | Or(parts):
-            weakened = (_without(part, dropped) for part in parts)
-            remaining = tuple(part for part in weakened if part is not None)
-            if not remaining:
-                return None
-            if ALL in dropped:
-                return _match_some(remaining)
-            return remaining[0] if len(remaining) == 1 else replace(node, parts=remaining)
+        case And() | Or():
+            return _weaken_parts(node, dropped)
         case Preferring(part, bonuses):
             inner = _without(part, dropped)
             return Preferring(inner, bonuses) if inner and inner != Everything() else None
@@ -109,8 +104,29 @@ def _without(node: Node, dropped: Collection[str]) -> Node | None:
             assert_never(node)
 
 
+def _weaken_parts(node: And | Or, dropped: Collection[str]) -> Node | None:
+    if isinstance(node, Or) and _has_address(node):
+        return node
+    weakened = (_without(part, dropped) for part in node.parts)
+    remaining = tuple(part for part in weakened if part is not None)
+    if not remaining:
+        return None
+    if ALL in dropped:
+        return _match_some(remaining)
+    return remaining[0] if len(remaining) == 1 else replace(node, parts=remaining)
+
+
 def _match_some(parts: Sequence[Node]) -> Node | None:
-    """Match the stories with any of the parts. Exclusions stay conditions, because nearly every story meets one."""
-    exclusions = [part for part in parts if isinstance(part, Not)]
-    wanted = [part for part in parts if not isinstance(part, Not)]
-    return all_of(any_of(wanted), *exclusions) if wanted else None
+    """Match the stories with any of the parts. Exclusions stay conditions, because nearly every story meets one.
+
+    So does an address, because a story elsewhere is no near match for somebody who looks into one section.
+    """
+    required = [part for part in parts if isinstance(part, Not) or _has_address(part)]
+    wanted = [part for part in parts if part not in required]
+    if wanted:
+        return all_of(any_of(wanted), *required)
+    return all_of(*required) if any(map(_has_address, required)) else None
+
+
+def _has_address(node: Node) -> bool:
+    return any(wanted_values(node, "url"))

@@ -49,6 +49,15 @@ def test_a_search_keeps_to_an_address(index, query, ids) -> None:
     assert result_ids(make_finder(index, day(1))(query)) == ids
 
 
+@pytest.mark.parametrize(
+    ("query", "ids"),
+    [("hotel url:/elsewhere/*", []), ("hotel url:(/a/* OR /b/*)", []), ('"hotel divorce zoo" url:/stars/*', ["split"])],
+)
+def test_near_matches_keep_to_an_address_too(index, query, ids) -> None:
+    near = make_finder(index, day(1))(query, offers_near=True).near
+    assert [hit.story.id for hit in (near.response.hits if near else ())] == ids
+
+
 def test_a_watch_may_have_a_whole_address(index) -> None:
     parser = WatchQueryParser.from_gazetteer(lambda: GAZETTEER, CLOCK, index)
     query = parser.parse("url:https://news.example/partners/2026/11/*")
