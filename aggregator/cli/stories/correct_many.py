@@ -81,9 +81,9 @@ def _print_preview(plan: BulkPlan, *, is_complete: bool) -> None:
             print_lines(lines)
             continue
         for line in islice(lines, MAX_SHOWN_STORIES):
-            print_message(f"  {line}")
+            print_message(line)
         if len(stories) > MAX_SHOWN_STORIES:
-            print_message(f"  and {len(stories) - MAX_SHOWN_STORIES:,} more, which --dry-run lists")
+            print_message(f"and {len(stories) - MAX_SHOWN_STORIES:,} more, which --dry-run lists")
     if plan.unchanged_count:
         print_message(f"Selected, but with nothing to correct: {pluralize(plan.unchanged_count, 'story', 'stories')}")
 
