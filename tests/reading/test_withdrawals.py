@@ -12,6 +12,8 @@ RETRACTIONS = (
     "An article on this website said that Ida Umber was fined. We accept that this is untrue.",
     "This story was published in error and has been taken down.",
     "We would like to retract the story in full.",
+    "On 4 May we reported that Ida Umber was fined. This was untrue. We apologise to her.",
+    "We no longer stand by this story, and have removed it.",
     "Retraction: Ida Umber was never fined.",
     "Wir haben diesen Artikel gelöscht, weil er falsche Angaben enthielt.",
     "An dieser Stelle stand ein Text über Ida Umber. Wir haben ihn entfernt und bitten um Entschuldigung.",
@@ -44,6 +46,7 @@ OTHER_PAGES = (
     "Dieser Artikel ist wegen Wartungsarbeiten nicht mehr erreichbar.",
     "Ida Umber posted a picture of her new ferry on Monday. This post has since been deleted.",
     "The Courier has retracted its story about Ida Umber, and apologised. This story has been updated.",
+    "Ida Umber has posted a statement on her own site. We apologise to our fans. We have removed the video.",
     "The story was removed from the Courier's website on Monday.",
     "“This article has been removed,” the Courier now says of its report on Ida Umber.",
     "A source tells Quay Lantern the story was false and has been retracted.",
@@ -68,3 +71,9 @@ def test_only_a_notice_that_retracts_apologises_or_admits_an_error_is_a_retracti
 def test_the_notice_is_the_paragraph_that_takes_the_story_back():
     paragraphs = ["We published a story about Ida Umber on Monday.", "It was false, and has been removed."]
     assert find_withdrawal("", paragraphs, None) == ("retraction", paragraphs[1])
+
+
+@pytest.mark.parametrize(("title", "kind"), [("Ida Umber: an apology", "retraction"), ("Ida Umber is alive", None)])
+def test_an_apology_under_a_headline_with_new_news_does_not_retract_that(title, kind):
+    withdrawal = find_withdrawal(title, ["We reported on Monday that she had died. We apologise to her."], None)
+    assert (withdrawal and withdrawal.kind) == kind
