@@ -16,6 +16,7 @@ from aggregator.people.resolving.background import find_background_people
 from aggregator.people.resolving.roles import SHARE_WEIGHT, Roles, assign_roles
 from aggregator.people.resolving.state import Rejected
 from aggregator.people.spelling.language import guess_language
+from aggregator.people.spelling.nicknames import remove_nickname
 
 # Longer titles and bodies are truncated. This fits the longest live blogs, and takes 1.5 s if it is all names.
 MAX_TEXT_CHARS = 200_000
@@ -188,6 +189,6 @@ def _rank_unlinked_names(unknown_mentions: Iterable[Mention], roles: Roles) -> t
     """Return the unknown people under their first spelling, the most salient first."""
     first_spellings: dict[str, str] = {}
     for mention in unknown_mentions:
-        first_spellings.setdefault(mention.person, mention.text)
+        first_spellings.setdefault(mention.person, remove_nickname(mention.text))
     names = [UnlinkedName(spelling, *roles[folded_name]) for folded_name, spelling in first_spellings.items()]
     return tuple(sorted(names, key=lambda name: -name.salience))

@@ -7,6 +7,7 @@ from dataclasses import replace
 from aggregator.model import Field, Mention, Story, TaggedPerson
 from aggregator.people.resolving.roles import TITLE_WEIGHT
 from aggregator.people.spelling.fold import fold_story_text, key
+from aggregator.people.spelling.nicknames import QUOTED_NICKNAME, remove_nickname
 
 _PREFIX = "name:"  # no id of the gazetteer has a colon
 _FIRST_NAME = re.compile(r"\b[A-Z]\w+ $")  # before a surname, which is then a relative's
@@ -37,15 +38,24 @@ def tag_printed_name(story: Story, person_id: str, name: str) -> Story:
     if not mentions:
         return story
     is_subject = in_title or any(person.role == "about" for person in stored)
-    spelling = stored[0].name if stored else mentions[0].text
+    spelling = stored[0].name if stored else remove_nickname(mentions[0].text)
     tag = TaggedPerson(person_id, spelling, "about" if is_subject else "mention", salience)
     others = tuple(person for person in story.names if person not in stored)
     return replace(story, people=(*story.people, tag), mentions=(*story.mentions, *mentions), names=others)
 
 
 def find_name(name: str, person_id: str, field: Field, text: str) -> Iterator[Mention]:
-    """Where a text prints a name, whatever its case, accents and punctuation."""
-    folded, pattern = fold_story_text(text), " +".join(map(re.escape, key(name).split()))
+    """Where a text prints a name, whatever its case, accents and punctuation, and with or without a nickname."""
+    without_nicknames = QUOTED_NICKNAME.sub(lambda nickname: " " * len(nickname[0]), text)  # the offsets stay
+    mentions = [*_find_words(name, person_id, field, text, text)]
+    if without_nicknames != text:
+        mentions += _find_words(name, person_id, field, text, without_nicknames)
+    yield from sorted(set(mentions), key=lambda mention: mention.start)
+
+
+def _find_words(name: str, person_id: str, field: Field, text: str, searched: str) -> Iterator[Mention]:
+    """searched: the text, perhaps with some words blanked out."""
+    folded, pattern = fold_story_text(searched), " +".join(map(re.escape, key(name).split()))
     for match in re.finditer(rf"\b{pattern}\b", folded.words) if pattern else ():
         start, end = folded.span(*match.span())
         yield Mention(person_id, field, start, end, text[start:end], "printed name", 1.0)

@@ -5,6 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from aggregator.people import Tagger
+from aggregator.people.unlisted import find_name
 
 FindNames = Callable[..., list[str]]
 
@@ -156,3 +157,27 @@ def test_the_number_of_names_per_story_is_limited(tagger: Tagger) -> None:
 @pytest.mark.parametrize("text", ["A-" * 99_000, "O’" * 99_000, "A.B.C. " * 28_000, "Harriet " + "de la " * 33_000])
 def test_a_page_that_is_one_endless_name_has_no_names(tagger: Tagger, text: str) -> None:
     assert tagger.tag("", text).names == ()
+
+
+@pytest.mark.parametrize("nickname", ["‘Spurs’", '"Spurs"', "“Big Hetty”", "„Spurs“"])
+def test_a_nickname_inside_a_name_is_left_out(tagger: Tagger, nickname: str) -> None:
+    name = f"Harriet {nickname} Blumquist"
+    names = tagger.tag(f"{name} Opens Her Garden", f"The actress {name} opened it on Monday. Blumquist sang.").names
+    assert [(found.name, found.role) for found in names] == [("Harriet Blumquist", "about")]
+
+
+def test_a_name_with_and_without_its_nickname_is_one_person(find_names: FindNames) -> None:
+    body = "We met Harriet 'Hetty' van Blumquist there. The garden belongs to Harriet van Blumquist."
+    assert find_names(body) == ["Harriet van Blumquist"]
+
+
+@pytest.mark.parametrize("title", ["Harriet 'Snubs' Quibbler At The Party", "Harriet 'SNUBS' Quibbler at the party"])
+def test_a_title_or_a_verb_in_quotes_joins_no_names(find_names: FindNames, title: str) -> None:
+    body = 'She gave Harriet Blumquist "Gulls" Megamix twice, said Quibbler.'
+    assert find_names(body, title) == ["Harriet Blumquist"]
+
+
+def test_a_name_is_found_where_a_text_prints_it_with_a_nickname() -> None:
+    text = "Harriet ‘Hetty’ Blumquist sang, and Harriet Blumquist bowed."
+    found = [mention.text for mention in find_name("Harriet Blumquist", "", "body", text)]
+    assert found == ["Harriet ‘Hetty’ Blumquist", "Harriet Blumquist"]
