@@ -32,6 +32,9 @@ _ADVERTISEMENT = (
 _SLIDE_COUNTER = rf"(?:[^\W\d]+ )?\d{{1,3}}(?: {_phrases('slide counter')} | ?/ ?)\d{{1,3}}"
 UI_LABEL = re.compile(rf"^(?:{_SLIDE_COUNTER}$|[\W\d_]*(?:{_ADVERTISEMENT}|{_phrases('label')})\W*$)", re.I)
 
+# A whole line that lists the outlet's accounts, perhaps after a label in any language: "Follow us: Facebook | X | RSS".
+NETWORK_ROW = re.compile(rf"(?:[^:]{{1,50}}:)?(?:\W{{0,9}}\b{_phrases('network')}\b){{3,}}[^\w.]{{0,9}}", re.I)
+
 # A request to the reader, or a publisher's notice. Search for it in lower-case text: re.I takes five times as long.
 # A request must start a sentence; otherwise it is reported ("she asked fans to sign up for her newsletter").
 CALL_TO_ACTION = re.compile(

@@ -308,3 +308,27 @@ def test_a_biography_or_a_request_is_removed_anywhere(line, position):
 )
 def test_a_sentence_that_resembles_a_biography_or_a_request_stays(line):
     assert clean_lines([line, *PARAGRAPHS], TITLE, ["Ada Lind", "Mira Solano"]) == [line, *PARAGRAPHS]
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "Follow Us: Facebook | Instagram | Twitter | YouTube | Google News",
+        "Follow on social media: TikTok || Instagram || Newsletter | YouTube",
+        "Retrouvez-nous sur : Facebook, X, Instagram",
+        "Instagram • TikTok • Threads",
+    ],
+)
+def test_a_closing_row_of_networks_is_removed(row):
+    assert clean_lines([*PARAGRAPHS[:2], row], TITLE) == list(PARAGRAPHS[:2])
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        [*PARAGRAPHS, "She has left them all: Facebook, Instagram, TikTok."],
+        [PARAGRAPHS[0], "Where to watch: YouTube, TikTok, Instagram", *PARAGRAPHS[1:]],
+    ],
+)
+def test_networks_stay_in_a_sentence_or_early_in_a_story(lines):
+    assert clean_lines(lines, TITLE) == lines
