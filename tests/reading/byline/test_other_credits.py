@@ -1,4 +1,4 @@
-"""Neither a headline nor the credit of a photographer names the author."""
+"""Neither a headline nor the credit of a photographer or an editor names the author."""
 
 import pytest
 
@@ -43,13 +43,20 @@ def test_the_headline_of_another_story_is_no_byline():
         "<div class='credits'><p>Illustration by {other}</p><p>By {writer}</p></div>",
         "<p class='byline'>Photos by {other}, words by {writer}</p>",
         "<p class='byline'>Photos: {other} | Text: {writer}</p>",
+        "<div class='byline'><span>Edited by {other}</span> <span>Written by {writer}</span></div>",
+        "<div class='byline'><span>Styling by {other}</span> <span>Story by {writer}</span></div>",
+        "<div class='byline'><p>Editor: {other}</p><p>Words: {writer}</p></div>",
+        "<div class='byline'><p>Stylist: {other}</p><p>By {writer}</p></div>",
+        "<p class='byline'>Edited by {other} | Written by {writer}</p>",
     ],
 )
-def test_the_writer_may_be_credited_after_the_photographer(credit, names, head):
+def test_the_writer_may_be_credited_after_the_photographer_the_editor_or_the_stylist(credit, names, head):
     assert extract_author_names(make_article(head=head, before=credit.format(**names))) == (WRITER,)
 
 
-@pytest.mark.parametrize("credit", ["Words and photos by {writer}", "By {writer}</p><p>Photos by {writer}"])
+@pytest.mark.parametrize(
+    "credit", ["Words and photos by {writer}", "Written and edited by {writer}", "By {writer}</p><p>Photos by {writer}"]
+)
 def test_the_writer_may_have_taken_the_photos(credit):
     before = f"<div class='byline'><p>{credit.format(**LINKS)}</p></div><p>Reporting by {OTHER}</p>"
     assert extract_author_names(make_article(before=before)) == (WRITER,)
