@@ -99,3 +99,9 @@ def test_a_section_of_the_story_stays_even_if_it_has_a_new_topic(box, stays):
     article = f"<article><h1 class='title'>{TITLE}</h1><section>{OWN}</section>{part}</article>"
     story = extract_story(f"<html lang='en'><title>{TITLE}</title><body>{article}</body></html>")
     assert (texts[-1] in story.body) is stays
+
+
+@pytest.mark.parametrize(("numbers", "has_ended"), [([15], True), ([15, 7], True), ([1], False), ([3, 2], False)])
+def test_a_number_before_a_heading_marks_an_item_only_if_it_counts_the_headings(numbers, has_ended):
+    further = {f"{number} {headline}": FURTHER[headline] for number, headline in zip(numbers, FURTHER, strict=False)}
+    assert (FURTHER_TEXT[0] not in read_paragraphs(further=further)) == has_ended
