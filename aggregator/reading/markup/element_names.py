@@ -39,10 +39,11 @@ MIN_ANCHOR_WORDS = 3  # a shorter id, such as "related-stories", also describes 
 CAMEL_CASE_BOUNDARY = re.compile("(?<=[a-z])(?=[A-Z])")
 
 
-def boilerplate_name(element: html.HtmlElement) -> str:
+def boilerplate_name(element: html.HtmlElement, headline: html.HtmlElement | None = None) -> str:
     """Why an element is boilerplate: the matching class word or role, or "hidden". Empty if it isn't.
 
     NEVER_STORY means that it can't be the story, however much text it holds.
+    headline: that of the page. Without it, any <h1> in the element may be the headline.
     """
     tag = str(element.tag)
     if tag in NEVER_BOILERPLATE_TAGS:
@@ -60,11 +61,19 @@ def boilerplate_name(element: html.HtmlElement) -> str:
         element_id = ""
     name, is_never = _classify(classes, element_id)
     is_never = is_never or role in DIALOG_ROLES or attributes.get("itemprop") == "comment"
-    if is_never and (tag in BOX_TAGS or is_custom) and element.find(".//h1") is None:
+    if is_never and (tag in BOX_TAGS or is_custom) and not _may_have_headline(element, headline):
         return NEVER_STORY
     if tag == "article":
         return ""
     return name or _name_by_attributes(attributes)
+
+
+def _may_have_headline(box: html.HtmlElement, headline: html.HtmlElement | None) -> bool:
+    """Whether a box has the headline, or repeats it. A dialog or an appended story has an <h1> of its own."""
+    if headline is None:
+        return box.find(".//h1") is not None
+    headline_key = comparison_key(headline.text_content())
+    return any(comparison_key(heading.text_content()) == headline_key for heading in box.iter("h1"))
 
 
 def _name_by_attributes(attributes: dict[str, str]) -> str:
