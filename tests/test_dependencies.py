@@ -58,7 +58,7 @@ ALLOWED_IMPORTERS = {
     "kombu": ("crawl.schedule.tasks",),
     "cronsim": ("config.times",),
     "feedparser": ("crawl.discovery.feeds",),
-    "fastapi": ("web",),
+    "fastapi": ("cli.services.web_app", "web"),
     "starlette": ("web",),
     "uvicorn": ("web",),
     "feedgenerator": ("web.feeds",),
