@@ -21,12 +21,14 @@ async def keep_printed_text(stored: Story, new: Story, page: Page, pool: ReaderP
 
     Raises UnreadablePage.
     """
-    if HEADLINE in (stored.kind, new.kind) or is_error(page) or _takes_story_back(new):
+    if HEADLINE in (stored.kind, new.kind) or is_error(page):
         return new
     earlier = _find_longer_text(stored, new)
     if earlier is None or not belongs_to(new, stored):  # another post may print this one as its next story
         return new
     fetch, text = earlier
+    if _is_retracted_since(fetch, stored, new):  # the outlet has replaced that text, wherever it still prints it
+        return new
     earlier_page = await asyncio.to_thread(find_story_page, archive_dir, stored, fetch.at)
     has_selector = fetch.source == SPIDER or "body" in page.spider_values
     if earlier_page is None and has_selector:  # nothing can show that it is the page that has changed
@@ -34,9 +36,11 @@ async def keep_printed_text(stored: Story, new: Story, page: Page, pool: ReaderP
     return await pool.read_with_earlier_text(page, new, text.body, earlier_page)
 
 
-def _takes_story_back(story: Story) -> bool:
-    """Return whether a page has a retraction. The outlet has then replaced its text, wherever it still prints it."""
-    return any(notice.kind == "retraction" for notice in story.notices)
+def _is_retracted_since(fetch: Fetch, stored: Story, new: Story) -> bool:
+    """Return whether a retraction came after a fetch, and no later than *new*."""
+    later_notices = [*other.notices for other in stored.fetches if fetch.at < other.at <= new.fetched]
+    notices = {*later_notices, *new.notices} - set(fetch.notices)
+    return any(notice.kind == "retraction" for notice in notices)
 
 
 def _find_longer_text(stored: Story, new: Story) -> tuple[Fetch, Revision] | None:

@@ -126,12 +126,28 @@ def test_a_narrower_selector_arrives(history, paragraphs, is_archived):
     assert (story.body, story.body_doubt) == (f"{paragraphs[0]}\n\n{paragraphs[-1]}", "")
 
 
-def test_a_retraction_replaces_a_text_that_the_page_still_prints(history, paragraphs):
+@pytest.mark.parametrize(
+    "notice",
+    [
+        f"Retraction: {DENIAL} We accept that, and are sorry to have written otherwise. {DENIAL}",
+        "We have taken down this article because it was wrong, and we apologise to Odessa Quill and to our readers.",
+    ],
+)
+def test_a_retraction_replaces_a_text_that_the_page_still_prints(history, paragraphs, notice):
     crawl(history)
     history.outlet.moved = list(paragraphs)
-    paragraphs.insert(0, f"Retraction: {DENIAL} We accept that, and are sorry to have written otherwise. {DENIAL}")
+    paragraphs.insert(0, notice)
+    for story in (crawl(history), crawl(history), replay_all(history), *history.rebuild()):
+        assert (story.body, list(story_marks(story))) == (notice, ["retracted"])
+
+
+def test_a_redesign_keeps_a_text_that_stands_below_its_retraction(history, paragraphs):
+    crawl(history)
+    paragraphs.insert(0, f"Retraction: {DENIAL}")
+    retracted = crawl(history)
+    history.outlet.moved = paragraphs[2:-1]
     story = crawl(history)
-    assert (story.body, list(story_marks(story))) == (paragraphs[0], ["retracted"])
+    assert (story.body, list(story_marks(story))) == (retracted.body, ["retracted"])
 
 
 def test_a_selector_ends_the_doubt_without_an_edit(history, paragraphs):
