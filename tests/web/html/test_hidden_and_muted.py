@@ -1,6 +1,7 @@
 """What a reader hides or mutes is gone from every list, and a group can be followed and muted."""
 
 from datetime import timedelta
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -15,7 +16,7 @@ from aggregator.web.context import AppContext
 from tests.support.gazetteer_entries import make_entry
 from tests.support.newsroom import NOON
 from tests.support.stories import make_named_person, make_story
-from tests.support.web import NOW, get_page, get_text, list_headlines, make_app_from_context, make_client
+from tests.support.web import NOW, SHIPPED, get_page, get_text, list_headlines, make_app_from_context, make_client
 
 MARA, PIP, IVO = map(make_named_person, ("Mara Quill", "Pip Quill", "Ivo Rell"))
 TITLES = {"quay": "Mara Quill buys a boat in the harbour", "port": "Mara Quill buys a red boat at an auction"}
@@ -44,8 +45,8 @@ def make_reader(index: Index, stories: list[Story], **lists: str) -> TestClient:
     """Return a client for these stories. lists: a value to add to each of these lists of the reader."""
     index.load(stories)
     index.refresh()
-    people = [make_entry(person.name, born=1970) for person in (MARA, PIP, IVO)]
-    family = Group.of("quill-family", "The House of Quill", (), "family", (MARA.id, PIP.id))
+    people = [replace(make_entry(person.name, born=1970), source=SHIPPED) for person in (MARA, PIP, IVO)]
+    family = Group.of("quill-family", "The House of Quill", (), "family", (MARA.id, PIP.id), SHIPPED)
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
     context = AppContext(config, index, Gazetteer.of(people, groups=[family]), lambda: NOW)
     client = make_client(make_app_from_context(context))
