@@ -72,3 +72,14 @@ def test_a_title_in_quotation_marks_may_have_a_comma_and_stand_beside_a_person(c
     ]
     (link,) = page.xpath("//a[.='Mail it weekly']/@href")
     assert urlencode({"query": 'about:tavian-brightwater OR "Salt, Smoke and Ember"'}) in link
+
+
+@pytest.mark.parametrize(
+    "names", ["Odalys Merrowick, and Tavi B", "Odalys Merrowick; & Tavi B", "Odalys Merrowick and Tavi B,"]
+)
+def test_each_name_of_a_list_gets_the_row_that_it_gets_alone(client: TestClient, names: str) -> None:
+    def list_rows(text: str) -> list[list[str]]:
+        page = get_page(client, f"/report?{urlencode({'celebrity': text})}")
+        return [[get_text(cell) for cell in row[:4]] for row in page.cssselect(".totals tbody tr")]
+
+    assert list_rows(names) == [*list_rows("Odalys Merrowick"), *list_rows("Tavi B")]

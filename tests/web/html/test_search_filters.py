@@ -104,9 +104,9 @@ def test_new_words_keep_the_filters(client):
 
 
 @pytest.mark.parametrize("search", ["celebrity=ada-quillby", "q=Ada+Quillby&about=ada-quillby"])
-def test_new_words_keep_the_person_of_a_filter(client, search):
+def test_new_words_drop_the_last_person(client, search):
     (form,) = get_page(client, f"/search?{search}&site=quay").cssselect("form[role=search]")
-    assert list_headlines(submit(client, form, q="boat")) == ["Ada Quillby buys a boat at the quay"]
+    assert list_headlines(submit(client, form, q="Milo Quillby")) == ["Milo Quillby buys a boat at the quay"]
 
 
 @pytest.mark.parametrize(

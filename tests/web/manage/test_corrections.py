@@ -237,6 +237,32 @@ def test_a_newcomer_is_accepted_or_rejected(people_editor: FormUser, button: str
     assert "Accept: Ida Umber" in get_text(people_editor.press(page, "Undo"))
 
 
+@pytest.mark.parametrize(
+    ("name", "aliases", "message"),
+    [
+        ("Mara Quill, Ida Umber", "", "is a list of several people"),
+        ("Mara Quill and Ida Umber", "", "is a list of several people"),
+        ("Mara Quill; Ida Umber; & Odalys", "", "is a list of several people"),
+        ("Mara Quill", "Q B, the", "'the' can't be another name"),
+        ("Mara Quill", "She", "'She' can't be another name"),
+    ],
+)
+def test_a_list_of_people_and_a_small_word_as_another_name_are_rejected(
+    people_editor: FormUser, name: str, aliases: str, message: str
+) -> None:
+    page = people_editor.press(
+        people_editor.open("/corrections/people"), "Add the person", 400, name=name, aliases=aliases
+    )
+    assert message in get_notices(page)
+    assert load_changes(people_editor.index) == []
+
+
+@pytest.mark.parametrize("name", ["Hale & Vance", "Mara Quill and the Salt Miners", "Mara Quill, Jr."])
+def test_a_name_that_only_looks_like_a_list_is_added(people_editor: FormUser, name: str) -> None:
+    people_editor.press(people_editor.open("/corrections/people"), "Add the person", name=name)
+    assert len(load_changes(people_editor.index)) == 1
+
+
 def test_a_person_with_too_many_other_names_is_rejected(people_editor: FormUser) -> None:
     aliases = ", ".join(f"Mara Quill{letter}" for letter in "abcdefghijklmnopqrstu")
     form = people_editor.open("/corrections/people")
