@@ -250,3 +250,9 @@ def test_who_is_in_the_news_more_than_usual_follows_the_period(index: Index, pat
     usual = [make_report("quay", f"calm{n}", "The harbour is calm", 24 * n + 1, people=()) for n in range(30)]
     client = load(index, *usual, *(make_report(f"site{n}", "bakery", BAKERY, 48) for n in range(6)))
     assert bool(get_page(client, path).cssselect("#trending")) == is_listed
+
+
+@pytest.mark.parametrize("path", ["/", "/celebrities"])
+def test_on_a_friday_the_link_since_friday_covers_a_week(week: TestClient, path: str) -> None:
+    (link,) = get_page(week, path).xpath("//a[.='Since Friday']/@href")
+    assert "Since Friday, 13 November" in get_text(get_page(week, link))
