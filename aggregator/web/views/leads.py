@@ -74,7 +74,7 @@ def _replace_leads(context: AppContext, leads: Mapping[str, str], criteria: Lead
         return {}
     rows = context.index.scan_fields(all_of(match_ids(leads.values()), criteria.allowed), ("id", "language"))
     languages = {row["id"]: row.get("language") for row in rows}
-    wanted = []
+    wanted: list[Node] = []
     for event_id, story_id in leads.items():
         if story_id not in languages:
             wanted.append(Exact("cluster", event_id))

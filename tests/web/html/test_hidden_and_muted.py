@@ -1,7 +1,7 @@
 """What a reader hides or mutes is gone from every list, and a group can be followed and muted."""
 
-from datetime import timedelta
 from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 
 import pytest
