@@ -1,4 +1,4 @@
-"""Whether each story about a chosen person is in their morning digest: `python -m benchmarks.complete [--errors]`.
+"""Whether each story about a chosen person is in their morning digest once: `python -m benchmarks.complete [--errors]`.
 
 It replays three real mornings of each of two sets. At 06:55 UTC the stories until then are added, except every tenth,
 which comes a morning late. At 07:00 a watch on 15 people and one on 100 write their digests. `scorers/complete.py`
@@ -17,7 +17,7 @@ from benchmarks import labelled
 from benchmarks.by_person import MAX_DAY_CHARS, ONE_DAY, SETS, export_stories, format_record, list_names, run
 from benchmarks.results import Results
 from benchmarks.scorers.by_person import Row, list_roles
-from benchmarks.scorers.complete import FIGURES, CompletenessScorer
+from benchmarks.scorers.complete import FIGURES, CompletenessScorer, WatchHistory
 from benchmarks.scorers.rows import read_objects
 
 MORNINGS = 3
@@ -59,7 +59,7 @@ def score_set(project: Path, rows: Sequence[Row], first_day: date, seed: str, sc
     mornings = [datetime.combine(first_day + ONE_DAY * (number + 1), time(7), UTC) for number in range(MORNINGS)]
     run(project.parent, "init", project, "--empty", "--timezone", "UTC")
     people: dict[str, list[str]] = {}
-    digests: dict[str, list[str]] = defaultdict(list)
+    histories: dict[str, WatchHistory] = defaultdict(WatchHistory)
     earlier_urls: set[str] = set()
     for morning, arrivals in list_arrivals(rows, first_day, mornings).items():
         records = "".join(format_record(row, parse_published(row)) for row in arrivals)
@@ -75,14 +75,11 @@ def score_set(project: Path, rows: Sequence[Row], first_day: date, seed: str, sc
                 people[watch] = draw_people(Random(f"{seed} {project.name} {watch}"), due, *counts)
                 query = f"celebrity:({' OR '.join(people[watch])})"
                 run(project, "watch", "add", watch, query, "--pace=digest", "--to=feed", now=morning - IMPORT_LEAD)
-            run(project, "digest", "--watch", watch, "--format=json", now=morning)  # stores the digest
-            digest = run(project, "digest", "--watch", watch, "--format=markdown", "--out=-", now=morning)
+            file = project / "var" / "digests" / f"{watch}.md"  # the reader gets a file, which the next day goes by
+            run(project, "digest", "--watch", watch, "--out", file, now=morning)
             table = run(project, "digest", "--watch", watch, "--format=csv", "--out=-", now=morning)
-            scorer.check_stories(digest, {id: names[id] for id in people[watch]}, due, night)
-            scorer.check_table(digest, table)
-            digests[watch].append(digest)
-    for of_watch in digests.values():
-        scorer.check_repeats(of_watch)
+            watched = {id: names[id] for id in people[watch]}
+            scorer.check_morning(file.read_text("utf-8"), table, watched, due, night, histories[watch])
 
 
 def main() -> None:

@@ -38,10 +38,10 @@ def arrange_events(edition: Edition) -> Arrangement:
     is_by_person = len(edition.roster) > 1
     own_ids = {entry.event for line in edition.roster for entry in line.since_midnight if entry.role == "about"}
     passing = [brief for brief in edition.since_midnight if edition.roster and brief.event not in own_ids]
-    overnight = tuple(_build_overnight_item(brief, edition) for brief in edition.since_midnight if brief not in passing)
+    overnight = tuple(build_overnight_item(brief, edition) for brief in edition.since_midnight if brief not in passing)
     parts = [DigestPart("since_midnight", gettext("Since midnight"), overnight, id="since-midnight")]
     parts += _build_person_parts(own) if is_by_person else _build_main_parts(own.get((), ()))
-    parts.append(build_overnight_mentions(passing, edition))
+    parts.append(_build_overnight_mentions(passing, edition))
     parts.append(DigestPart("mentions", gettext("Mentioned in other stories"), tuple(mentions)))
     if edition.not_shown:
         note = ngettext("Not shown: %(num)s more event.", "Not shown: %(num)s more events.", edition.not_shown)
@@ -123,18 +123,18 @@ def _build_item(news: News, entries: Sequence[PersonEntry], further: Sequence[Na
     return PartItem(news, join_names(_list_names(news, entries)), distinct_namings([*further, *namings]))
 
 
-def build_overnight_mentions(briefs: Iterable[BriefEvent], edition: Edition) -> DigestPart:
+def _build_overnight_mentions(briefs: Iterable[BriefEvent], edition: Edition) -> DigestPart:
     """Return the part for the headlines since midnight that are the news of none of the chosen people."""
     return DigestPart(
         "since_midnight",
         gettext("Since midnight"),
-        tuple(_build_overnight_item(brief, edition) for brief in briefs),
+        tuple(build_overnight_item(brief, edition) for brief in briefs),
         subheading=gettext("Mentioned in other stories"),
         follows_own_news=True,
     )
 
 
-def _build_overnight_item(brief: BriefEvent, edition: Edition) -> PartItem:
+def build_overnight_item(brief: BriefEvent, edition: Edition) -> PartItem:
     """Return a headline since midnight, with the people whom it names."""
     entries = [(line, entry) for line in edition.roster for entry in line.since_midnight if entry.id == brief.id]
     return _build_item(brief, entries)

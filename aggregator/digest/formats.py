@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 Format = Literal["html", "markdown", "text", "json", "atom", "csv"]
+DATA_FORMATS: tuple[Format, ...] = ("json", "csv")  # programs read these, and people the others
 
 
 @dataclass(frozen=True, slots=True)

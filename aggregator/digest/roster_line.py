@@ -20,6 +20,7 @@ class RosterLine:
     clips: all their own stories, in the order of printing. It is None in a top list, and in a digest that 0.18 stored.
     overnight: the same since midnight. mentions: all other stories that name them, the best first.
     max_lines: how many of the clips are printed as a line. The others are counted.
+    known_ids: their stories that the reader at hand has had in an earlier digest. The JSON format leaves this out.
     """
 
     person: ChosenPerson
@@ -31,6 +32,7 @@ class RosterLine:
     overnight: tuple[Clip, ...] = ()
     mentions: tuple[Clip, ...] = ()
     max_lines: int = 0
+    known_ids: tuple[str, ...] = ()
 
     @property
     def all_clips(self) -> tuple[Clip, ...]:
@@ -40,6 +42,11 @@ class RosterLine:
     def standing_clips(self) -> list[Clip]:
         """Return their own stories of the digest's days that have not been taken down."""
         return [clip for clip in self.clips or () if clip.url]
+
+    @property
+    def own_clips(self) -> list[Clip]:
+        """Return `standing_clips`, and then the same since midnight."""
+        return [*self.standing_clips, *(clip for clip in self.overnight if clip.url)]
 
     @property
     def sure_mentions(self) -> list[Clip]:

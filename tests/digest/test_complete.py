@@ -60,7 +60,7 @@ def count_lines(text):
 
 
 def count_more(text):
-    return sum(map(int, re.findall(r"(\d+) more stor", text)))
+    return sum(map(int, re.findall(r"(\d+) (?:more stor|stor\w+ under )", text)))
 
 
 def list_linked(stories, text):
@@ -103,9 +103,10 @@ def test_every_story_is_linked_or_counted_under_each_of_its_names(agency, rng, n
                 part = re.sub(r"^(  - )?\*\*[^\[].*|^>.*", "", under(name, text), flags=re.M)  # without quotations
                 linked = list_linked(own, part)
                 assert len(linked) + count_more(part) == len(own)
-                assert all(story in linked for story in own if story.evidence)
+                assert all(f"]({story.url})" in text for story in own if story.evidence)
                 assert all((name, story.url) in rows for story in own)
                 assert text.count(f"\n## {name}\n") == bool(own)
+            assert all(text.count(f"[{story.title}]({story.url})") <= 1 for story in stories)
 
 
 @on_both_indexes
@@ -187,17 +188,16 @@ def test_a_line_has_its_label_and_the_denial_that_came_overnight(agency):
     denial = make_denial("no", f"{STAR} denies that she sells the mill", NIGHT)
     agency.add_event(rumour, make_news("mill2", f"{STAR} sells the mill to a baker for a sack of gold"), denial)
     part = under(STAR, agency.read())
-    assert part.count(denial.title) == 2
+    assert part.count(f"**Denial reported:** “{denial.title}”") == 2
     (clip,) = (clip for line in agency.digest().roster for clip in line.clips if clip.id == rumour.id)
     assert clip.quote.label == "unnamed_source"
 
 
-def test_a_couples_stories_are_three_lines_and_a_count_under_the_second_name(agency):
+def test_a_couples_stories_are_only_counted_under_the_second_name(agency):
     agency.add(*make_many(7, f"{STAR} and {SMALL} see the"))
     text = agency.read()
     assert under(STAR, text).count("**[") == 7
-    assert count_lines(under(SMALL, text)) == 3
-    assert f"4 more stories with {STAR}." in under(SMALL, text)
+    assert under(SMALL, text).strip() == f"7 stories under {STAR}."
 
 
 def test_somebody_with_news_gets_a_count_of_mentions_and_somebody_without_gets_three(agency):
@@ -233,10 +233,12 @@ def test_a_mention_that_denies_what_was_sent_is_printed_beside_news(agency):
 @on_both_indexes
 def test_the_night_has_three_stories_of_each_person_and_a_count(agency):
     agency.add(FERRY, *make_many(5, at=NIGHT), make_news("tie", f"{SMALL} wears a tie", at=NIGHT))
-    night = under("Since midnight", agency.read())
-    assert re.findall(r"^### (.*)", night, re.M) == [STAR, SMALL]
-    assert count_lines(night) == 4
-    assert "2 more stories." in night
+    text = agency.read()
+    assert re.findall(r"^##+ (.*)", text, re.M) == [STAR, SMALL]
+    night, _, day = under(STAR, text).partition(f"**[{FERRY.title}]")
+    assert count_lines(night) == night.count(", 21 November, ") == 3
+    assert "2 more stories." in day
+    assert count_lines(under(SMALL, text)) == 1
     assert "left out" not in agency.read()
 
 
@@ -245,7 +247,7 @@ def test_a_stored_digest_gets_the_stories_of_the_night_and_the_next_one_has_them
     agency.digest()
     tie = make_news("tie", f"{SMALL} wears a tie", at=NIGHT)
     agency.add(tie)
-    assert tie.url in under("Since midnight", agency.read())
+    assert tie.url in under(SMALL, agency.read())
     agency.now += DAY
     assert [event.lead.id for event in agency.digest(FRIDAY + DAY).events] == [tie.id]
 
@@ -301,9 +303,9 @@ def test_an_editors_tag_on_major_news_of_the_night_reaches_the_file(agency):
     death = make_news("quay", f"{STRANGER} dies at 80", f"{STAR} knew him.", NIGHT, happenings=("death",))
     agency.add(FERRY, death)
     path = agency.write()
-    assert f"### {MENTIONED}" in path.read_text("utf-8")
+    assert f"**{STAR}:** [{death.title}]" in under(MENTIONED, path.read_text("utf-8"))
     agency.correct("add-person", death, SMALL)
-    assert f"### {SMALL}\n\n- [{death.title}]" in path.read_text("utf-8")
+    assert f"\n## {SMALL}\n\n- [{death.title}]" in path.read_text("utf-8")
 
 
 def test_the_table_has_a_row_for_each_name_with_the_time_in_the_last_columns(agency):
@@ -324,7 +326,8 @@ def test_a_feed_has_each_story_once_with_all_its_names_and_the_count(agency):
     (content,) = (entry.findtext("{*}content") for entry in entries if entry.findtext("{*}title") == duet.title)
     assert STAR in content.partition("</b>")[0]
     assert SMALL in content.partition("</b>")[0]
-    assert re.fullmatch(rf"{STAR}: \d more stories\.", entries[-1].findtext("{*}title"))
+    assert re.fullmatch(rf"{STAR}: \d more stories\.", entries[-2].findtext("{*}title"))
+    assert entries[-1].findtext("{*}title") == f"{SMALL}: 1 story under {STAR}."
 
 
 @pytest.mark.parametrize("language", ["en", "de", "es", "fr", "it", "pt"])

@@ -1,12 +1,12 @@
 """Turns a digest into the message that mail, chats, webhooks and folders deliver."""
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from hashlib import blake2b
 from pathlib import Path
 
-from aggregator.channels import Message
+from aggregator.channels import Channel, Message
 from aggregator.channels.mail import inline_css
 from aggregator.channels.mail_layout import MAX_HTML_BYTES, count_sent_bytes
 from aggregator.channels.message import PICTURE
@@ -35,12 +35,13 @@ def digest_message(
     content_id = PICTURE if picture else ""
     render_part = partial(render, is_mail=True, name=name, templates_dir=templates_dir, language=language)
     render_html = partial(render_part, form="html", images=images, web=web, picture=content_id)
-    printed, html = _fit_into_mail(edition, render_html)
-    text = render_part(printed, "text", web=web if edition.is_complete else "")
+    forms = [edition, *list_shorter(edition)]
+    mail_form, html = _fit_into_mail(forms, render_html)
+    text = render_part(forms[mail_form], "text", web=web if edition.is_complete else "")
     with use_language(language):
         heading = f"{edition.name}, {format_period(edition)}"
         headlines = list_chat_items(edition, web)
-        shorter_headlines = tuple(list_chat_items(shortened, web) for shortened in list_shorter(edition))
+        shorter_headlines = tuple(list_chat_items(shortened, web) for shortened in forms[1:])
     series = edition.watch or "digest"
     identity = f"{series} {edition.timezone} {edition.day.isoformat()}\n{text}\n{html}"
     return Message(
@@ -56,18 +57,23 @@ def digest_message(
         heading=heading,
         language=language,
         shorter_headlines=shorter_headlines,
+        mail_form=mail_form,
     )
 
 
-def _fit_into_mail(edition: Edition, render_html: Callable[..., str]) -> tuple[Edition, str]:
-    """Return the longest form of an edition that no mail program cuts off, and its HTML.
+def find_delivered_form(edition: Edition, message: Message, channel: Channel) -> Edition:
+    """Return the form of an edition that its message has in a channel. For a chat, that is the shortest it may get."""
+    forms = [edition, *list_shorter(edition)]
+    return forms[message.mail_form if channel.kind == "mail" else -1]
+
+
+def _fit_into_mail(forms: Sequence[Edition], render_html: Callable[..., str]) -> tuple[int, str]:
+    """Return the position of the first of an edition's ever shorter forms that no mail program cuts off, and its HTML.
 
     Only a digest of chosen people can be shortened. If one line for each is still too much, it says so at its top.
     """
-    if not edition.is_complete:
-        return edition, inline_css(render_html(edition))
-    for shortened in (edition, *list_shorter(edition)):
-        html = inline_css(render_html(shortened))
-        if count_sent_bytes(html) <= MAX_HTML_BYTES:
-            return shortened, html
-    return shortened, inline_css(render_html(shortened, is_too_long=True))
+    for position, edition in enumerate(forms):
+        html = inline_css(render_html(edition))
+        if not edition.is_complete or count_sent_bytes(html) <= MAX_HTML_BYTES:
+            return position, html
+    return position, inline_css(render_html(edition, is_too_long=True))
