@@ -72,6 +72,13 @@ def test_the_copy_of_one_person_gets_the_takedown_of_her_last_story(run, folder,
     assert read_rows(folder / "00000002.jsonl") == [{"deleted": True, "id": story_id("https://news.example/tour")}]
 
 
+def test_a_misspelt_name_does_not_empty_a_copy(run, folder, unlisted_name):
+    run("export", "--changes", str(folder), "--celebrity", unlisted_name)
+    result = run("export", "--changes", str(folder), "--celebrity", "Wenna Trelawny", "--yes")
+    assert "unknown celebrity" in result.stderr
+    assert read_rows(folder / "00000002.jsonl") == []
+
+
 def test_a_new_copy_refuses_an_unknown_name(run, folder, small_gazetteer):
     result = run("export", "--changes", str(folder), "--celebrity", "Isolde Harrowby", "--yes")
     assert (result.returncode, "unknown celebrity" in result.stderr) == (1, True)
