@@ -1,6 +1,7 @@
 # Everything on one machine: docker compose up -d --build --wait
 # Only Elasticsearch, with the program outside: docker compose up -d --wait elasticsearch, and INDEX=http://127.0.0.1:9200/stories
 # Security is off: only this machine can reach the ports. A server that others reach needs TLS, an API key and a password.
+# Anybody who reaches `serve` can read its pages, unless you set AGGREGATOR_WEB_PRIVATE=true.
 # Your settings: a file .env beside this one with AGGREGATOR_CONTACT=… and any other setting of docs/settings.md.
 x-aggregator: &aggregator
   build: # each service gets a tag of its own, because builds of the same tag collide; they share all layers

@@ -12,6 +12,7 @@ from aggregator.operations.metrics import CONTENT_TYPE, MetricsExporter, Process
 from aggregator.web.requests.dependencies import WholeContext
 
 API = "/api/v1"
+METRICS_PATH = "/metrics"
 UNMATCHED_ROUTE = "other"  # the metric label of requests that match no route
 NO_STORE = {"Cache-Control": "no-store"}
 router = APIRouter(include_in_schema=False)
@@ -38,13 +39,20 @@ def check_readiness(context: WholeContext) -> Response:
         return PlainTextResponse(f"not ready: {type(error).__name__}\n", 503, headers=NO_STORE)
     if not people:
         return PlainTextResponse("not ready: the gazetteer is empty\n", 503, headers=NO_STORE)
+    if context.config.web_private:  # anybody may ask, and the number includes the operator's own people
+        return PlainTextResponse("ready\n", headers=NO_STORE)
     return PlainTextResponse(f"ready: {people} celebrities\n", headers=NO_STORE)
 
 
-@router.get("/metrics")
+@router.get(METRICS_PATH)
 def metrics(exposed: Annotated[MetricsExporter, Depends(_get_metrics)]) -> Response:
     """The metrics in Prometheus's text format."""
     return Response(exposed.text(), media_type=CONTENT_TYPE, headers=NO_STORE)
+
+
+def report_index_down() -> Response:
+    """Return the only metric that needs no key, so that Prometheus can tell a dead index from a dead server."""
+    return Response("aggregator_index_up 0\n", media_type=CONTENT_TYPE, headers=NO_STORE)
 
 
 class TimingMiddleware:

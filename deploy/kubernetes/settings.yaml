@@ -9,5 +9,8 @@ metadata:
 data:
   AGGREGATOR_CONTACT: "https://example.org/crawler"  # yours: sites see it
   AGGREGATOR_TIMEZONE: "UTC"
+  # Whatever can reach the Service can read the pages, so set this before you add an Ingress. Prometheus then needs a
+  # job that sends a key, because a scrape by annotation sends none.
+  # AGGREGATOR_WEB_PRIVATE: "true"
   AGGREGATOR_LOG_STYLE: "json"
   AGGREGATOR_READ_PROCESSES: "2"  # the pod's CPU limit; the default would count the cores of the node

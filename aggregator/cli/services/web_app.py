@@ -76,7 +76,8 @@ def _build_app(config: Config, metrics: MetricsExporter, limits: Limits) -> Fast
     make_clock = partial(Clock.of, config.timezone)
     context = AppContext(config, metrics.index, load(config.people_file), make_clock, site_names=outlets)
     app = create_app(context, metrics, limits)
-    app.state.reloader.load_for_visitors().prepare()
+    for_readers = context if config.web_private else app.state.reloader.load_for_visitors()
+    for_readers.prepare()
     gc.freeze()  # otherwise every few pages, a request waits while all modules and tables are checked for garbage
     gc.set_threshold(GC_THRESHOLD)
     return app

@@ -39,6 +39,7 @@ def render_private_page(
     """template: in the folder "manage". Each can show a `notice` and a list of `errors`."""
     defaults = {
         "session": session,
+        "is_locked_out": context.config.web_private and session is None,
         "manage_version": STYLE_VERSION,
         "form_id": new_form_id(),
         "notice": "",

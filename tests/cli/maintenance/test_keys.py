@@ -24,8 +24,14 @@ def test_a_key_is_shown_once_and_then_only_its_name(run: CliRunner) -> None:
     assert secret not in listing.stdout + listing.stderr + str(record) + result.stderr
 
 
-def test_a_key_requires_a_valid_permission(run: CliRunner) -> None:
-    assert run("keys", "add", "newsdesk").returncode == 2
+def test_a_key_without_a_permission_only_reads(run: CliRunner) -> None:
+    notes = run("keys", "add", "rita").stderr
+    assert "this key only reads" in notes
+    assert "any key sees your own people" in notes
+    assert run("keys", "list").stdout.startswith("rita  read ")
+
+
+def test_an_unknown_permission_is_rejected(run: CliRunner) -> None:
     assert run("keys", "add", "newsdesk", "--may", "everything").returncode == 1
     assert run("keys", "list").stderr == "0 keys\n"
 

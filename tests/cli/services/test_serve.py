@@ -4,10 +4,14 @@ import socket
 import subprocess
 import sys
 import urllib.request
+from datetime import date
 from pathlib import Path
 
 import pytest
 
+from aggregator.cli.services.serve import describe_access
+from aggregator.config import Config
+from aggregator.web.requests import api_keys
 from tests.support.cli import CliRunner
 from tests.support.ports import find_free_ports
 from tests.support.waiting import WAIT_LIMIT_S
@@ -26,6 +30,23 @@ def test_serve_runs_until_it_is_interrupted(populated_dir: Path) -> None:
         finally:
             process.send_signal(signal.SIGINT)
         assert process.wait(WAIT_LIMIT_S) == 0
+
+
+@pytest.mark.parametrize(
+    ("is_private", "address", "start"),
+    [
+        (False, "127.0.0.1", ""),
+        (False, "::1", ""),
+        (False, "0.0.0.0", "anybody who can reach this server can read"),
+        (False, "::", "anybody who can reach this server can read"),
+        (True, "127.0.0.1", ""),
+        (True, "192.0.2.1", "this server is private"),
+    ],
+)
+def test_a_server_that_others_can_reach_says_who_can_read(index, is_private, address, start):
+    api_keys.add(index, "rita", (), date(2026, 11, 20))
+    messages = describe_access(Config.load().model_copy(update={"web_private": is_private}), index, address)
+    assert [message[: len(start)] for message in messages] == ([start] if start else [])
 
 
 def test_a_port_in_use_is_an_error(run: CliRunner) -> None:

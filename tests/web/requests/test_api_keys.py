@@ -72,8 +72,8 @@ def test_an_invalid_name_is_rejected(index: Index, name: str) -> None:
         api_keys.add(index, name, ["review"], CREATED)
 
 
-@pytest.mark.parametrize("scopes", [[], ["everything"], ["review", "x"]])
-def test_missing_or_unknown_scopes_are_rejected(index: Index, scopes: list[str]) -> None:
+@pytest.mark.parametrize("scopes", [["everything"], ["review", "x"]])
+def test_unknown_scopes_are_rejected(index: Index, scopes: list[str]) -> None:
     with pytest.raises(BadInput, match="use one or more of review, watch"):
         api_keys.add(index, "newsdesk", scopes, CREATED)
     assert api_keys.list_keys(index) == ()
