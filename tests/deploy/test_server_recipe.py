@@ -1,4 +1,4 @@
-"""The recipe in docs/serving.md leads to a service that works behind nginx and its password."""
+"""The recipe in docs/serving.md leads to a private service that works behind nginx."""
 
 import os
 import re
@@ -6,7 +6,7 @@ import shutil
 import ssl
 from collections.abc import Iterator
 from contextlib import ExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,7 @@ from tests.support.mail import Mailbox, run_mail_server
 from tests.support.mock_site import MockSite
 from tests.support.pages import TITLE, make_article
 from tests.support.project import wait_until
-from tests.support.server_recipe import HOST, PAGE, READER, STEPS, RecipeServer
+from tests.support.server_recipe import HOST, PAGE, STEPS, RecipeServer
 from tests.support.waiting import WAIT_LIMIT_S
 
 pytestmark = pytest.mark.timeout(1500)
@@ -37,11 +37,12 @@ SETTINGS = {
 
 @dataclass(frozen=True, slots=True)
 class Installation:
-    """The result of the recipe. key: the first editor's."""
+    """The result of the recipe. key: the first editor's. readers_key: one that only reads."""
 
     server: RecipeServer
     mailbox: Mailbox
     key: str
+    readers_key: str
 
     def connect(self, **options: Any) -> httpx2.Client:
         """Return a client for nginx. options: for httpx2.Client."""
@@ -62,31 +63,32 @@ def installation(small_gazetteer_dir: Path) -> Iterator[Installation]:
         server.run(f"aggregator sites add {site.add_feed('/feed', '/story/lighthouse')} --name paper")
         output = "".join(map(server.follow, STEPS[1:]))
         wait_until(lambda: "crawl paper: " in (root / "service.log").read_text(), poll_s=0.2)
-        yield Installation(server, mailbox, re.findall(r"agg_\w+", output)[0])
+        yield Installation(server, mailbox, *re.findall(r"agg_\w+", output))
 
 
 @pytest.fixture
 def visitor(installation: Installation) -> Iterator[httpx2.Client]:
-    """Somebody who has neither the password nor a key."""
+    """Somebody who has no key."""
     with installation.connect() as client:
         yield client
 
 
 @pytest.fixture
 def reader(installation: Installation) -> Iterator[httpx2.Client]:
-    with installation.connect(auth=READER, headers={"Origin": installation.server.address}) as client:
+    """A feed reader, which sends its key as a password."""
+    with installation.connect(auth=("anybody", installation.readers_key)) as client:
         yield client
 
 
 @pytest.fixture
 def program(installation: Installation) -> Iterator[httpx2.Client]:
-    """A program that has a key, but not the password."""
+    """A program that has the editor's key."""
     with installation.connect(headers={"Authorization": f"Bearer {installation.key}"}) as client:
         yield client
 
 
-def is_stopped_by_nginx(response: httpx2.Response) -> bool:
-    return response.status_code == 401 and response.headers["WWW-Authenticate"].startswith("Basic")
+def is_refused(response: httpx2.Response) -> bool:
+    return response.status_code == 401 or response.headers.get("Location", "").startswith("/sign-in?")
 
 
 def test_the_lines_to_copy_begin_within_the_first_300_words() -> None:
@@ -99,18 +101,30 @@ def test_http_redirects_to_https(installation: Installation, visitor: httpx2.Cli
 
 
 @pytest.mark.parametrize("path", ["/search?q=lighthouse", "/feeds/search.atom", "/api/v1/search", "/search.csv"])
-def test_only_a_reader_with_the_password_gets_the_news(
-    reader: httpx2.Client, visitor: httpx2.Client, path: str
-) -> None:
+def test_only_a_reader_with_a_key_gets_the_news(reader: httpx2.Client, visitor: httpx2.Client, path: str) -> None:
     assert "/story/lighthouse" in reader.get(path).raise_for_status().text
-    assert is_stopped_by_nginx(visitor.get(path))
-    assert is_stopped_by_nginx(visitor.get(path, auth=("reader", "wrong")))
-    assert is_stopped_by_nginx(visitor.get(path, headers={"Authorization": "Bearer wrong"}))
+    assert is_refused(visitor.get(path))
+    assert is_refused(visitor.get(path, auth=("reader", "wrong")))
+    assert is_refused(visitor.get(path, headers={"Authorization": "Bearer wrong"}))
 
 
-@pytest.mark.parametrize("path", ["/", "/sign-in", "/digests", "/pictures/1"])
-def test_other_pages_need_the_password_too(visitor: httpx2.Client, path: str) -> None:
-    assert is_stopped_by_nginx(visitor.get(path))
+@pytest.mark.parametrize("path", ["/", "/digests", "/pictures/1", "/api/v1/openapi.json"])
+def test_other_pages_need_a_key_too(visitor: httpx2.Client, path: str) -> None:
+    assert is_refused(visitor.get(path))
+
+
+def test_an_installation_that_takes_only_the_new_nginx_conf_does_not_become_public(installation: Installation) -> None:
+    with make_public_folder() as root, ExitStack() as processes:
+        server = RecipeServer(root, installation.mailbox, SETTINGS, processes)
+        (root / "opt").symlink_to(installation.server.root / "opt")
+        server.follow(STEPS[0])
+        shutil.copy(installation.server.root / "srv/aggregator/spiders/paper.py", root / "srv/aggregator/spiders")
+        for step in STEPS[1:4]:
+            server.follow(step.replace("AGGREGATOR_WEB_PRIVATE=true\n", ""))
+        with replace(installation, server=server).connect() as visitor:
+            for path in ("/", "/api/v1/search", "/feeds/search.atom", "/feeds/watches/..%2Fsearch.atom"):
+                response = visitor.get(path, headers={"X-Require-Private": ""})
+                assert (response.status_code, "WEB_PRIVATE is off" in response.text) == (503, True)
 
 
 @pytest.mark.parametrize("path", ["/metrics", "/healthz", "/readyz"])
@@ -122,28 +136,16 @@ def test_a_feed_links_to_the_public_address(installation: Installation, reader: 
     assert f'href="{installation.server.address}/feeds/search.atom' in reader.get("/feeds/search.atom").text
 
 
-def test_each_route_of_the_api_asks_for_either_the_password_or_a_key(
-    reader: httpx2.Client, visitor: httpx2.Client
-) -> None:
-    expected, challenges = {}, {}
-    for path, operations in reader.get("/api/v1/openapi.json").json()["paths"].items():
-        for method, operation in operations.items():
-            response = visitor.request(method, re.sub(r"\{\w+\}", "x", path))
-            challenges[method, path] = response.headers.get("WWW-Authenticate", "").partition(" ")[0]
-            expected[method, path] = "Bearer" if "security" in operation else "Basic"
-    assert set(expected.values()) == {"Basic", "Bearer"}
-    assert challenges == expected
-
-
-def test_an_editor_signs_in_and_submits_a_form(installation: Installation, reader: httpx2.Client) -> None:
-    editor = FormUser(reader, None)  # type: ignore[arg-type]
-    editor.press(editor.open("/sign-in"), "Sign in", key=installation.key)
-    assert [cookie.secure for cookie in reader.cookies.jar] == [True]
-    added = editor.press(editor.open("/corrections/people"), "Add the person", name="Mira Solano")
+def test_an_editor_signs_in_and_submits_a_form(installation: Installation, visitor: httpx2.Client) -> None:
+    visitor.headers["Origin"] = installation.server.address
+    editor = FormUser(visitor, None)  # type: ignore[arg-type]
+    form = editor.press(editor.open("/corrections/people"), "Sign in", key=installation.key)
+    assert [cookie.secure for cookie in visitor.cookies.jar] == [True]
+    added = editor.press(form, "Add the person", name="Mira Solano")
     assert "Added the person Mira Solano" in get_notices(added)
 
 
-def test_a_key_adds_a_watch_whose_feed_needs_no_password(program: httpx2.Client, visitor: httpx2.Client) -> None:
+def test_a_key_adds_a_watch_whose_feed_needs_no_key(program: httpx2.Client, visitor: httpx2.Client) -> None:
     watch = {"name": "coast", "query": "lighthouse", "to": ["feed"]}
     assert program.post("/api/v1/watchlists", json=watch).status_code == 201
     (path,) = re.findall(r"/feeds/watches/[\w-]+\.atom", program.get("/api/v1/watchlists/coast").text)
@@ -160,7 +162,7 @@ def test_a_broken_site_is_reported_by_mail(installation: Installation) -> None:
     assert "broken" in installation.mailbox.mails[-1]["Subject"]
 
 
-def test_a_recipient_unsubscribes_without_the_password(installation: Installation, visitor: httpx2.Client) -> None:
+def test_a_recipient_unsubscribes_without_a_key(installation: Installation, visitor: httpx2.Client) -> None:
     server, mailbox = installation.server, installation.mailbox
     server.run(f"aggregator digest send --date {PUBLISHED.date()} --to mail:cy@example.org")
     assert TITLE in mailbox.mails[-1].get_body(("plain",)).get_content()  # type: ignore[union-attr]
@@ -175,7 +177,7 @@ def test_a_recipient_unsubscribes_without_the_password(installation: Installatio
     assert path not in (server.root / "etc" / "nginx" / "access.log").read_text()
 
 
-def test_the_link_to_confirm_an_address_needs_no_password(visitor: httpx2.Client) -> None:
+def test_the_link_to_confirm_an_address_needs_no_key(visitor: httpx2.Client) -> None:
     assert "Copy all of it from the mail" in visitor.get("/confirm/cut/off").text
 
 

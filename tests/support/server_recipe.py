@@ -28,7 +28,6 @@ from tests.support.waiting import WAIT_LIMIT_S
 PAGE = (ROOT / "docs" / "serving.md").read_text(encoding="utf-8")
 STEPS = re.findall(r"^```sh\n(.*?)^```$", PAGE, re.MULTILINE | re.DOTALL)
 HOST = "news.example.org"
-READER = ("reader", "open sesame")
 NGINX = Path("/usr/sbin/nginx")
 SYSTEM_PATH = re.compile(r"(?<![\w/])/(?=etc/|opt/|srv/|usr/local/|var/backups/)")
 DEBIAN_FOLDERS = ("etc/cron.daily", "etc/nginx/conf.d", "etc/systemd/system", "srv", "usr/local/bin", "var/backups")
@@ -89,8 +88,7 @@ class RecipeServer:
             ["bash", "-e", "-c", self._localise(script)],
             cwd=self.root / "checkout",
             env=self._environment,
-            input=f"{READER[1]}\n" * 2,
-            start_new_session=True,  # without a terminal, openssl reads the password from stdin
+            stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
