@@ -25,7 +25,7 @@ def print_reselection(result: Reselection, dry_run: bool) -> None:
     action = "would replace" if dry_run else "replaced"
     print_message(f"{action} the spider's values on {result.changed:,} of {_pages(result.pages)}")
     for name, count in sorted(result.empty_fields.items()):
-        advice = "if the site had another layout then, narrow the period with --since and --until"
+        advice = "if you did not mean that, the site may have had another layout; narrow the period with --since"
         print_message(f"the selectors now give no {sanitize(name)} on {_pages(count)}; {advice}")
     for problem, count in result.problems.most_common():
         print_message(f"on {_pages(count)}, {sanitize(problem)}")

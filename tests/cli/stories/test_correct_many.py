@@ -33,6 +33,12 @@ def test_a_dry_run_lists_every_address_and_counts_by_site(run):
     assert_unchanged(run)
 
 
+def test_a_folder_without_a_star_selects_nothing_and_says_why(run):
+    result = run("correct", "--query", "url:/celebrity/", "--hide", "--yes")
+    assert "add a star" in result.stderr
+    assert_unchanged(run)
+
+
 def test_nothing_changes_without_a_confirmation(run, monkeypatch):
     monkeypatch.setattr("aggregator.cli.stories.correct_many.MAX_SHOWN_STORIES", 1)
     result = run(*HIDE)
