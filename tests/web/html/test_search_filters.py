@@ -103,6 +103,11 @@ def test_new_words_keep_the_filters(client):
     assert list_headlines(page) == ["Milo Quillby buys a boat at the quay"]
 
 
+def test_the_person_of_a_filter_stands_in_the_box_so_that_words_can_be_added(client):
+    (form,) = get_page(client, "/search?celebrity=ada-quillby&site=quay").cssselect("form[role=search]")
+    assert list_headlines(submit(client, form, q=f"{form.fields['q']} boat")) == ["Ada Quillby buys a boat at the quay"]
+
+
 @pytest.mark.parametrize("search", ["celebrity=ada-quillby", "q=Ada+Quillby&about=ada-quillby"])
 def test_new_words_drop_the_last_person(client, search):
     (form,) = get_page(client, f"/search?{search}&site=quay").cssselect("form[role=search]")
