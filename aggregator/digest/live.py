@@ -1,4 +1,4 @@
-"""Composes the general digest of any day from the current index, for web pages. Unlike a stored one, it can change."""
+"""Composes the general digest from the current index, for the web pages of several days or of an unsent one."""
 
 from collections.abc import Collection
 from dataclasses import replace

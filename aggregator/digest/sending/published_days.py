@@ -42,6 +42,10 @@ class PublishedDays:
                 self.index.put_entry(*ENTRY, {"days": sorted(days)}, None)
         return day.isoformat() in days
 
+    def peek(self, day: date) -> bool:
+        """Return whether a day is among them, without filling the record. Public pages must write nothing."""
+        return day.isoformat() in self._read_days(self.index.get_entry(*ENTRY))
+
     def add(self, days: Collection[date]) -> None:
         """Record that the digests of these days have gone out. Raises IndexUnavailable."""
 
