@@ -47,7 +47,7 @@ def arrange_events(edition: Edition) -> Arrangement:
         note = ngettext("Not shown: %(num)s more event.", "Not shown: %(num)s more events.", edition.not_shown)
         parts.append(DigestPart("not_shown", note=note))
     parts.append(
-        DigestPart("watched", gettext("People you watch"), tuple(map(PartItem, edition.watched)), id="watched")
+        DigestPart("watched", gettext("People you follow"), tuple(map(PartItem, edition.watched)), id="watched")
     )
     if not is_by_person:
         parts += (_build_section_part(section, entries) for section in edition.extra_sections)
