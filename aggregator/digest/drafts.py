@@ -8,7 +8,7 @@ from uuid import uuid4
 from aggregator.channels import Channel, parse_channel
 from aggregator.digest.delivery import DigestOutcome, send_digest
 from aggregator.digest.edition import Edition
-from aggregator.digest.edits import DigestEdits, current_events, update_edits
+from aggregator.digest.edits import KIND, DigestEdits, current_events, load_edits, update_edits
 from aggregator.digest.receivers import list_missed_days
 from aggregator.digest.sending.outbox import Outbox
 from aggregator.digest.sending.recipients import find_recipient, set_first_day
@@ -52,8 +52,19 @@ def _has_stories(digests: DigestService, day: date) -> bool:
     return any(digests.index.timeline(Everything(), digests.clock.span(day)))
 
 
+def list_clips(digests: DigestService) -> tuple[str, ...]:
+    """Return the events that editors have added to the next digest, and have not dropped since."""
+    today = digests.clock.day("today")
+    keys = [day.isoformat() for day in (today - ONE_DAY, today, today + ONE_DAY)]
+    # Every page of an editor asks this, and finding the next digest takes several requests.
+    if not any(entry.value.get("added") for entry in digests.index.get_entries(KIND, keys).values()):
+        return ()
+    edits = load_edits(digests.index, open_days(digests)[0]) or DigestEdits()
+    return tuple(event for event in edits.added if event not in edits.dropped)
+
+
 def change_clips(digests: DigestService, added: Collection[str], removed: Collection[str] = ()) -> None:
-    """Put events into the next digest, or take them out again. Raises BadInput, and changes nothing, unless all fit."""
+    """Put the events of stories into the next digest, or take them out. Raises BadInput unless all fit."""
     events = current_events(digests.index, (*added, *removed))
 
     def change(edits: DigestEdits) -> DigestEdits:
@@ -65,7 +76,7 @@ def change_clips(digests: DigestService, added: Collection[str], removed: Collec
         return edits
 
     if events:
-        update_edits(digests.index, open_days(digests)[0], change)
+        update_edits(digests.index, open_days(digests)[0], change, list(added))
 
 
 def send_draft(digests: DigestService, day: date, *, alone: bool = False) -> list[DigestOutcome]:

@@ -1,13 +1,18 @@
-"""An editor's changes to the digest of a day. They name events and stories only by id, so the draft stays current."""
+"""An editor's changes to the digest of a day. They name stories only by id, so the draft stays current.
 
-from collections.abc import Callable, Iterable, Mapping, Set
+A change is stored under the story whose headline the editor saw, and is given to that story's event when it is read.
+So no regrouping moves or loses it. Earlier releases stored the ids of events, which are those of stories too.
+"""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
-from typing import Any
+from typing import Any, Self
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
-from aggregator.model import from_dict, to_dict
+from aggregator.index.query.nodes import Exact
+from aggregator.model import Story, from_dict, to_dict
 from aggregator.utils.printable import sanitize
 from aggregator.utils.store.entries import StoreEntry, update_entry
 
@@ -41,6 +46,10 @@ class DigestEdits:
         """Return the events that the editor has worked on, which later news must not push out."""
         events = dict.fromkeys((*self.pinned, *self.added, *self.headlines, *self.notes))
         return tuple(event for event in events if event not in self.dropped)
+
+    def without_pinned_drops(self) -> DigestEdits:
+        """Return the edits as they apply. If a pinned event and a dropped one have merged, the pin wins."""
+        return replace(self, dropped=tuple(event for event in self.dropped if event not in self.pinned))
 
     def followed_by(self, later: DigestEdits) -> DigestEdits:
         """Combine the edits of two days, for a digest that covers both. Where they disagree, the later day wins."""
@@ -112,39 +121,73 @@ class DigestEdits:
 def load_edits(index: Index, day: date) -> DigestEdits | None:
     """Return the edits of a day's digest, or None if nobody has edited it."""
     entry = index.get_entry(KIND, day.isoformat())
-    return _read_entry(index, entry) if entry else None
+    return _StoredEdits.read(index, entry).group_by_event().without_pinned_drops() if entry else None
 
 
-def update_edits(index: Index, day: date, change: Callable[[DigestEdits], DigestEdits]) -> None:
+def list_dropped_stories(index: Index, day: date) -> tuple[str, ...]:
+    """Return the ids of the stories whose headlines the editors saw when they dropped events from a day's digest."""
+    entry = index.get_entry(KIND, day.isoformat())
+    return from_dict(DigestEdits, entry.value).dropped if entry else ()
+
+
+def list_added_stories(index: Index) -> set[str]:
+    """Return the ids of the stories whose events editors have added to the digest of any day."""
+    return {*from_dict(DigestEdits, entry.value).added for entry in index.list_entries(KIND)}
+
+
+def update_edits(
+    index: Index, day: date, change: Callable[[DigestEdits], DigestEdits], seen_ids: Sequence[str] = ()
+) -> None:
     """Apply a change to the stored edits of a day. Raises BadInput.
 
     The update is atomic, so that two editors lose none of each other's changes.
+
+    seen_ids: the stories whose headlines the editor saw. Of several in one event, the last counts.
     """
+    events = current_events(index, seen_ids) if seen_ids else {}
+    seen = {events[id]: id for id in seen_ids if id in events}
 
     def edit_entry(entry: StoreEntry | None) -> dict[str, Any]:
         if entry is None:
             _delete_before(index, day - RETENTION)
-        stored = _read_entry(index, entry) if entry else DigestEdits()
-        edits = change(stored)
+        stored = _StoredEdits.read(index, entry)
+        edits = change(stored.group_by_event())
         if len(edits.edited_events) > MAX_KEPT_EVENTS:
             raise BadInput(f"a digest can have {MAX_KEPT_EVENTS} pinned, added or edited items; drop one first")
-        return to_dict(edits)
+        return to_dict(stored.change_to(edits, seen))
 
     update_entry(index, KIND, day.isoformat(), edit_entry)
 
 
-def delete_notes(index: Index, story_ids: Set[str]) -> None:
-    """Delete the notes that are stored under the ids of stories which are taken down. No digest could show them."""
+def detach_edits(index: Index, story_ids: Set[str]) -> None:
+    """Take the changes off stories that are about to be taken down.
 
-    def without_notes(entry: StoreEntry | None) -> dict[str, Any] | None:
+    Their notes are deleted, because those may repeat what they said. Other changes pass to a story of the same event.
+    """
+
+    def detach(entry: StoreEntry | None) -> dict[str, Any] | None:
         if entry is None:
             return None
-        notes = {id: note for id, note in entry.value["notes"].items() if id not in story_ids}
-        return {**entry.value, "notes": notes}
+        edits = from_dict(DigestEdits, entry.value)
+        heirs = _find_heirs(index, story_ids & _list_keys(edits), story_ids)
+
+        def pass_on(ids: Iterable[str]) -> tuple[str, ...]:
+            return tuple(dict.fromkeys(heirs.get(id, id) for id in ids))
+
+        detached = DigestEdits(
+            pinned=pass_on(edits.pinned),
+            added=pass_on(edits.added),
+            dropped=pass_on(edits.dropped),
+            order=pass_on(edits.order),
+            headlines={heirs.get(id, id): story for id, story in edits.headlines.items()},
+            notes={id: note for id, note in edits.notes.items() if id not in story_ids},
+            intro=edits.intro,
+        )
+        return to_dict(detached)
 
     for entry in index.list_entries(KIND):
-        if not story_ids.isdisjoint(entry.value.get("notes", ())):
-            update_entry(index, KIND, entry.key, without_notes)
+        if not story_ids.isdisjoint(_list_keys(from_dict(DigestEdits, entry.value))):
+            update_entry(index, KIND, entry.key, detach)
 
 
 def current_events(index: Index, ids: Iterable[str]) -> dict[str, str]:
@@ -153,34 +196,107 @@ def current_events(index: Index, ids: Iterable[str]) -> dict[str, str]:
     return {id: story.event_id for id, story in zip(ids, index.get(ids), strict=True) if story}
 
 
-def _read_entry(index: Index, entry: StoreEntry) -> DigestEdits:
-    stored = from_dict(DigestEdits, entry.value)
-    return _follow_merges(index, stored)
+@dataclass(frozen=True, slots=True)
+class _StoredEdits:
+    """Edits as they are stored, with the ids of stories in place of those of events.
+
+    stories: by these ids, as far as they lead anywhere.
+    """
+
+    edits: DigestEdits
+    stories: Mapping[str, Story]
+
+    @classmethod
+    def read(cls, index: Index, entry: StoreEntry | None) -> Self:
+        edits = from_dict(DigestEdits, entry.value) if entry else DigestEdits()
+        ids = sorted(_list_keys(edits).union(edits.headlines.values()))
+        return cls(edits, {id: story for id, story in zip(ids, index.get(ids), strict=True) if story})
+
+    def group_by_event(self) -> DigestEdits:
+        """Return the edits by the current ids of their events. An event with several notes has them all."""
+        stored = self.edits
+        headlines = {}
+        for key, id in stored.headlines.items():
+            if event := self._find_headline_event(key):
+                headlines[event] = self.stories[id].id if id in self.stories else id
+        notes = {}
+        for event in self._list_events(stored.notes):
+            texts = dict.fromkeys(stored.notes[id] for id in self._select(stored.notes, event))
+            notes[event] = " ".join(texts)
+        return DigestEdits(
+            pinned=self._list_events(stored.pinned),
+            added=self._list_events(stored.added),
+            dropped=self._list_events(stored.dropped),
+            order=self._list_events(stored.order),
+            headlines=headlines,
+            notes=notes,
+            intro=stored.intro,
+        )
+
+    def change_to(self, edits: DigestEdits, seen: Mapping[str, str]) -> DigestEdits:
+        """Return what to store for changed edits. What the editor has not touched stays under its story.
+
+        seen: by event, the story whose headline she saw. If she chooses another, all changes of the event move to that.
+        """
+        stored, before = self.edits, self.group_by_event()
+        if edits == DigestEdits() != before:  # this also discards the changes whose stories are gone
+            return edits
+        chosen = {event: id for event, id in edits.headlines.items() if id != before.headlines.get(event)}
+        targets = {**seen, **chosen}
+
+        def rewrite(ids: Sequence[str], events: Iterable[str]) -> tuple[str, ...]:
+            rewritten = self._select(ids, None)
+            for event in events:
+                own_ids = [] if event in chosen else self._select(ids, event)
+                rewritten += own_ids or [targets.get(event, event)]
+            return tuple(dict.fromkeys(rewritten))
+
+        notes = {id: stored.notes[id] for id in self._select(stored.notes, None)}
+        for event, note in edits.notes.items():
+            if note == before.notes.get(event) and event not in chosen:
+                notes |= {id: stored.notes[id] for id in self._select(stored.notes, event)}
+            else:
+                notes[targets.get(event, event)] = note
+        unchanged = edits.headlines.keys() - chosen.keys()
+        headlines = {key: id for key, id in stored.headlines.items() if self._find_headline_event(key) in unchanged}
+        headlines |= {id: id for id in chosen.values()}
+        return DigestEdits(
+            pinned=rewrite(stored.pinned, edits.pinned),
+            added=rewrite(stored.added, edits.added),
+            dropped=rewrite(stored.dropped, edits.dropped),
+            order=rewrite(stored.order, edits.order),
+            headlines=headlines,
+            notes=notes,
+            intro=edits.intro,
+        )
+
+    def _find_event(self, id: str) -> str | None:
+        return self.stories[id].event_id if id in self.stories else None
+
+    def _find_headline_event(self, key: str) -> str | None:
+        """Return the event of a chosen headline. If its story was taken down, the key still leads to the event."""
+        return self._find_event(self.edits.headlines[key]) or self._find_event(key)
+
+    def _list_events(self, ids: Iterable[str]) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(filter(None, map(self._find_event, ids))))
+
+    def _select(self, ids: Iterable[str], event: str | None) -> list[str]:
+        """Return the ids of the stories in an event. None selects those that the index lacks, as during a restore."""
+        return [id for id in ids if self._find_event(id) == event]
 
 
-def _follow_merges(index: Index, edits: DigestEdits) -> DigestEdits:
-    """Return the edits with the current ids of their events and stories, which may have merged since."""
-    edited_ids = (*edits.pinned, *edits.added, *edits.dropped, *edits.order, *edits.headlines, *edits.notes)
-    events = current_events(index, edited_ids)
+def _list_keys(edits: DigestEdits) -> set[str]:
+    return {*edits.pinned, *edits.added, *edits.dropped, *edits.order, *edits.headlines, *edits.notes}
 
-    def follow(ids: Iterable[str]) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(events[id] for id in ids if id in events))
 
-    leads = index.get(list(edits.headlines.values()))
-    headlines = {}
-    for (event_id, story_id), lead in zip(edits.headlines.items(), leads, strict=True):
-        if event_id in events:
-            headlines[events[event_id]] = lead.id if lead else story_id
-    pinned = follow(edits.pinned)
-    return DigestEdits(
-        pinned=pinned,
-        added=follow(edits.added),
-        dropped=tuple(event for event in follow(edits.dropped) if event not in pinned),
-        order=follow(edits.order),
-        headlines=headlines,
-        notes={events[id]: note for id, note in edits.notes.items() if id in events},
-        intro=edits.intro,
-    )
+def _find_heirs(index: Index, ids: Iterable[str], leaving_ids: Set[str]) -> dict[str, str]:
+    """Map the ids of stories to that of one which stays in the same event, if there is any."""
+    heirs = {}
+    for id, event in current_events(index, ids).items():
+        of_event = (str(fields["id"]) for fields in index.scan_fields(Exact("cluster", event), ("id",)))
+        if heir := next((other for other in of_event if other not in leaving_ids), None):
+            heirs[id] = heir
+    return heirs
 
 
 def _delete_before(index: Index, day: date) -> None:

@@ -114,8 +114,8 @@ def test_the_cutoff_is_the_28th_in_a_month_that_is_too_short(
     assert list_remaining_slugs(index) == ["after"]
 
 
-@pytest.mark.parametrize("list_name", ["starred", "clips"])
-def test_all_stories_of_a_saved_event_are_kept(config: Config, index: Index, list_name: str) -> None:
+@pytest.mark.parametrize(("kind", "list_name"), [(readers.KIND, "starred"), ("draft", "added")])
+def test_all_stories_of_a_saved_event_are_kept(config: Config, index: Index, kind: str, list_name: str) -> None:
     old = NOON - timedelta(days=300)
     first = make_full_story("first", published=old, fetched=old)
     reprint = make_full_story("reprint", site="lantern", published=old, fetched=old + timedelta(hours=1))
@@ -123,7 +123,7 @@ def test_all_stories_of_a_saved_event_are_kept(config: Config, index: Index, lis
         [first, reprint, make_full_story("other", title="Fog", body=unique_body("fog"), published=old, fetched=old)]
     )
     index.refresh()
-    index.put_entry(readers.KIND, "someone", {list_name: [reprint.id, "unknown"]}, None)  # merged since it was saved
+    index.put_entry(kind, "someone", {list_name: [reprint.id, "unknown"]}, None)  # merged since it was saved
     assert apply_retention(index, config, NOW, dry_run=True).stories == 1
     assert apply_retention(index, config, NOW).stories == 1
     assert list_remaining_slugs(index) == ["first", "reprint"]

@@ -11,8 +11,10 @@ from aggregator.channels.subscriptions import has_unsubscribed
 from aggregator.digest import CreditedQuote, Edition, ItemUpdate, LaterHeadline, StoryLink
 from aggregator.digest.drafts import find_missed_days, open_days
 from aggregator.digest.editing import event_stories
-from aggregator.digest.edits import DigestEdits, load_edits
+from aggregator.digest.edits import DigestEdits, list_dropped_stories, load_edits
 from aggregator.digest.sections import display_title
+from aggregator.index import Index
+from aggregator.model import Story
 from aggregator.web.context import AppContext
 from aggregator.web.html.editions import DIGEST_TTL_S
 from aggregator.web.requests.dependencies import digest_service
@@ -39,7 +41,7 @@ class DraftItem:
 
 @dataclass(frozen=True, slots=True)
 class DigestDraft:
-    """days: those that can be edited. dropped: a story for each dropped event; its id is that of the event.
+    """days: those that can be edited. dropped: a story for each dropped event.
 
     recipients: each with whether it has unsubscribed. fingerprint: changes when the draft does.
     missed_days: see `find_missed_days`. earlier_draft: see `find_earlier_draft`.
@@ -73,7 +75,7 @@ def fingerprint(edition: Edition) -> str:
 
 def edits_version(edits: DigestEdits) -> str:
     """Changes with every edit, but not with the news."""
-    return blake2b(ascii(edits).encode(), digest_size=8).hexdigest()
+    return blake2b(ascii(edits.without_pinned_drops()).encode(), digest_size=8).hexdigest()
 
 
 def find_earlier_draft(context: AppContext, missed_days: Sequence[date]) -> date | None:
@@ -85,7 +87,7 @@ def find_earlier_draft(context: AppContext, missed_days: Sequence[date]) -> date
 def describe_draft(context: AppContext, day: date) -> DigestDraft:
     index, edition = context.index, load_draft(context, day)
     edits = load_edits(index, day) or DigestEdits()
-    dropped = [story for story in index.get(edits.dropped) if story and not story.is_withdrawn]
+    dropped = _find_dropped(index, day, edits)
     channels = digest_service(context).recipients(day)
     missed_days = find_missed_days(digest_service(context), day)
     return DigestDraft(
@@ -101,6 +103,15 @@ def describe_draft(context: AppContext, day: date) -> DigestDraft:
         missed_days=tuple(missed_days),
         earlier_draft=find_earlier_draft(context, missed_days),
     )
+
+
+def _find_dropped(index: Index, day: date, edits: DigestEdits) -> list[Story]:
+    """Return for each dropped event the story that the editor saw, or another if that one can no longer be shown."""
+    if not edits.dropped:
+        return []
+    stories = index.get(list_dropped_stories(index, day))
+    seen = {story.event_id: story for story in stories if story and not story.is_withdrawn}
+    return [*([seen[event]] if event in seen else event_stories(index, event)[-1:]) for event in edits.dropped]
 
 
 def _items(context: AppContext, edition: Edition) -> list[DraftItem]:

@@ -108,12 +108,11 @@ def test_only_its_own_page_says_that_a_story_has_no_text_and_it_blames_nobody(in
     assert "block" not in text
 
 
-def test_a_reader_is_not_offered_to_clip_but_can_remove_an_earlier_clip(index: Index) -> None:
+def test_a_reader_is_not_offered_to_clip_and_has_no_clips(index: Index) -> None:
     client = load(index, NEWS)
     assert not get_page(client, "/").cssselect("button[name=clips]")
     client.post("/reader", data={"clips": "+quay"})
-    (button,) = get_page(client, "/?show=clips").cssselect("button[name=clips]")
-    assert get_text(button) == "Remove from clips"
+    assert not get_page(client, "/?show=clips").cssselect("article")
 
 
 @pytest.mark.parametrize(("hours", "day"), [((0, -24, -48), "19"), ((0, -72), "17"), ((0,), "20"), ((), "20")])

@@ -1,5 +1,6 @@
 """Finding the editor's page, editing with a colleague, and the status of alerts, in a real browser."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -90,12 +91,13 @@ def test_the_page_stays_at_the_same_place_after_up_and_drop(
                 assert after["y"] == pytest.approx(before["y"], abs=2)
 
 
-def test_enter_in_the_address_field_sends_the_test(keyboard: KeyboardUser, site: str, index: Index) -> None:
+def test_enter_in_the_address_field_sends_no_test(keyboard: KeyboardUser, site: str, index: Index) -> None:
     keyboard.page.goto(f"{site}/editor")
     keyboard.sign_in(index, "review")
     keyboard.type("Send a test to", "readers@example.org")
     keyboard.activate(keyboard.page.locator(":focus"))
-    expect(keyboard.page.get_by_role("status")).to_contain_text("A test was sent")
+    expect(keyboard.page).to_have_url(re.compile("#intro$"))
+    expect(keyboard.page.get_by_text("A test was sent")).to_have_count(0)
 
 
 def test_only_editors_see_that_the_disk_fills_up(keyboard: KeyboardUser, site: str, index: Index) -> None:
