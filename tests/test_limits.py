@@ -53,7 +53,7 @@ CONSTANTS = {  # by the words of their rows
     "feeds in such a list": "operations.sites.opml:MAX_FEEDS",
     "watches": "watch.store:MAX_WATCHES",
     "entry of the key-value store": "utils.store.entries:MAX_VALUE_BYTES",
-    "each of a reader's lists: follows, stars, clips, mutes and hidden outlets": "web.readers:DEFAULT_MAX_LENGTH",
+    "each of a reader's lists: follows, stars, mutes and hidden outlets": "web.readers:DEFAULT_MAX_LENGTH",
     "searches and events that a reader follows": "web.readers:MAX_SEARCHES",
     "events that are remembered as read by a reader": "web.readers:MAX_READ",
     "all lists of a reader together": "utils.store.entries:MAX_READER_BYTES",
