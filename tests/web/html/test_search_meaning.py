@@ -138,6 +138,13 @@ def test_a_feed_a_watch_and_a_followed_search_get_both_the_typed_and_the_correct
     assert client.get("/feeds/search.json", params={"q": saved}).json()["items"]
 
 
+def test_a_time_beside_a_correction_stays_a_time_in_a_watch_with_a_filter(client):
+    (link,) = get_page(client, "/search?q=lighthuose+this+month&site=quay").xpath(
+        "//@href[contains(., '/watches/new')]"
+    )
+    assert parse_qs(urlsplit(link).query)["query"] == ["(lighthuose OR lighthouse) this month site:quay"]
+
+
 def test_a_stored_search_is_not_corrected(client):
     assert client.get("/feeds/search.json?q=lighthuose").json()["items"] == []
 
