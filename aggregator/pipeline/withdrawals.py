@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from aggregator.drops import Drop, ReplacedByNotice, TakenDown
 from aggregator.model import HEADLINE, Notice, Page, Revision, Story
+from aggregator.pipeline.posts.same_post import has_fetch
 from aggregator.pipeline.reuse import AnalysedStory
 from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.revisions.merge import all_revisions
@@ -115,8 +116,9 @@ def _inspect_page(page: Page, body: str) -> tuple[list[str], str]:
 
 
 def _is_page_of(stored: Story, story: Story, page: Page) -> bool:
-    """Return False for a page at which a redirect has ended, or whose URL has had other posts."""
-    return story.canonical_url == stored.canonical_url or canonical(page.url) == canonical(stored.url)
+    """Return False for another page, at which a redirect has ended. A replay finds pages from before a move too."""
+    has_same_url = story.canonical_url == stored.canonical_url or canonical(page.url) == canonical(stored.url)
+    return has_same_url or has_fetch(stored, story)
 
 
 def _list_earlier_texts(stored: Story, page: Page) -> list[Revision]:

@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.digest import gather
 from aggregator.digest.changes import find_changes
-from aggregator.index.query.nodes import Words
+from aggregator.index.query.nodes import Everything, Words
 from aggregator.pipeline.archive import runs
 from aggregator.revisions.marks import story_marks
 from aggregator.runs import replay
@@ -53,6 +53,12 @@ def list_updates(history):
 
 def replay_all(history):
     replay(history.config, runs.list_files(history.config.archive_dir, runs.DONE))
+
+
+def list_stories(history):
+    """`History.stories` knows only the headlines with which the posts were published."""
+    history.index.refresh()
+    return list(history.index.scan(Everything()))
 
 
 def get_marks(history):
@@ -215,3 +221,18 @@ def test_a_long_notice_counts_under_an_error_status_too(history, outlet, notice,
     post.paragraphs, post.status = [notice, f"Our readers can write to the editor about it. {MENU}"], 410
     crawl(history)
     assert get_marks(history) == [mark]
+
+
+def test_the_retraction_of_a_reprint_is_sent_although_that_leaves_its_event(history, outlet):
+    post = outlet.publish()
+    reprint = outlet.publish()
+    reprint.title, reprint.paragraphs = f"{post.title} today", list(post.paragraphs)
+    reprint.published += timedelta(minutes=2)
+    crawl(history, 5)
+    assert [story.title for story in list_stories(history) if story.duplicate_of] == [reprint.title]
+    with earlier_release():
+        reprint.title, reprint.paragraphs = "An apology", [LONG_RETRACTION.replace("Odessa Quill", "a star")]
+        crawl(history)
+    replay_all(history)
+    assert len({story.event_id for story in list_stories(history)}) == 2
+    assert list_updates(history) == ["quay retracted its story"]
