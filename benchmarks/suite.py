@@ -17,7 +17,7 @@ QUICK = (
     "attribution", "by_celebrity", "claims", "clusters", "digests", "duplicates", "extraction", "follow_ups",
     "headlines", "known_items", "people", "recent", "rechecks", "search", "searches", "story_urls", "threads",
     "whole_pages", "whole_texts", "archives", "persons_year", "markets", "turns", "suspects", "other_languages",
-    "listing", "surnames", "same_question", "by_person", "complete",
+    "listing", "surnames", "same_question", "by_person", "complete", "synonyms",
 )  # fmt: skip
 SLOW = (
     "alerts", "backfill", "commands", "copying", "crawl", "daemon", "day", "editorial", "export_changes", "failover",
@@ -31,7 +31,7 @@ SKIPPED = {
 }
 WITHOUT_DATA = (
     "backfill", "commands", "copying", "daemon", "export_changes", "failover", "faults", "growth", "hiding", "report",
-    "scale", "schedule", "takedowns", "web",
+    "scale", "schedule", "synonyms", "takedowns", "web",
 )  # fmt: skip
 # The floors that a benchmark measures only with an option, which the suite doesn't pass.
 OPTIONAL_FLOORS = {

@@ -57,6 +57,7 @@ _README = """# A celebrity-news aggregator
 
 - `settings/` contains the settings. CONTACT in `settings/crawl.py` is sent to the sites you crawl.
 - `settings/people.toml` adds your own people to the list of people.
+- `settings/synonyms.txt` teaches searches and watches your own words.
 - `spiders/` contains your own spiders. To crawl only these, remove "aggregator.spiders" from SPIDER_MODULES.
 - `pipelines/` contains the stages that each page goes through.
 - `tests/` contains a test of a spider on a saved page, as a model for yours. Run `pip install pytest`, then `pytest`.

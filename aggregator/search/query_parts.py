@@ -8,6 +8,8 @@ from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.search import scoring
 from aggregator.search.name_recognition import NameMatch, NameRecogniser
 
+_NO_WORDS = range(0)
+
 
 @dataclass(frozen=True, slots=True)
 class QueryPart:
@@ -19,6 +21,7 @@ class QueryPart:
     score: what it adds to a partial match.
     people: if the part is a name, the ids with which its people may be tagged. tagged: matches by those tags alone.
     is_name: it is the name of a person, known or not, or of a show.
+    span: the positions of its words among the plain words that it is from.
     """
 
     label: str
@@ -29,13 +32,15 @@ class QueryPart:
     people: tuple[str, ...] = ()
     tagged: Node | None = None
     is_name: bool = False
+    span: range = _NO_WORDS
 
 
 def build_name_part(match: NameMatch, names: NameRecogniser, *, is_about: bool, weighs: bool) -> QueryPart:
     """Return the part for a name. The keywords are those of `scoring.match_person`."""
     node = _match_people(match, names, is_about, weighs)
+    span = range(match.start, match.end)
     if not match.people or match.kind == "show":
-        return QueryPart(match.text, node, score=scoring.HAS_PERSON, is_name=True)
+        return QueryPart(match.text, node, score=scoring.HAS_PERSON, is_name=True, span=span)
     loose = _match_people(match, names, False, weighs, is_any=True) if is_about or match.kind == "couple" else node
     who = (match.text,) if match.kind == "group" else tuple(map(names.name, match.people))
     label = match.meant or (" and " if match.kind == "couple" else " or ").join(who)
@@ -43,7 +48,7 @@ def build_name_part(match: NameMatch, names: NameRecogniser, *, is_about: bool, 
     tags = [any_of(Exact("celebrity", person_id) for person_id in person_ids) for person_ids in ids]
     tagged = all_of(*tags) if match.kind == "couple" else any_of(tags)
     return QueryPart(
-        label, node, loose, score=scoring.HAS_PERSON, people=tuple(chain(*ids)), tagged=tagged, is_name=True
+        label, node, loose, score=scoring.HAS_PERSON, people=tuple(chain(*ids)), tagged=tagged, is_name=True, span=span
     )
 
 

@@ -10,7 +10,7 @@ import tempfile
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
-from typing import BinaryIO
+from typing import BinaryIO, NamedTuple
 
 from aggregator.errors import BadInput
 from aggregator.utils.part_files import create_part_file
@@ -20,6 +20,23 @@ GZIP_MAGIC = b"\x1f\x8b"
 GZIP_SUFFIX = ".gz"
 _ADVICE = "free some disk space, or choose another path"
 _CANNOT_FLUSH = (errno.EINVAL, errno.ENOTSUP, errno.ENOSYS, errno.EBADF)  # answers of file systems without that call
+
+
+class FileStamp(NamedTuple):
+    """Values that change whenever a file does."""
+
+    inode: int
+    size_bytes: int
+    modified_ns: int
+
+
+def read_stamp(path: Path) -> FileStamp | None:
+    """Return the stamp of a file, or None if it doesn't exist."""
+    try:
+        status = path.stat()
+    except OSError:
+        return None
+    return FileStamp(status.st_ino, status.st_size, status.st_mtime_ns)
 
 
 def save(path: Path, pieces: Iterable[str] | bytes) -> None:

@@ -8,6 +8,7 @@ from aggregator.index import Index, Search
 from aggregator.index.query.nodes import Everything, Node, all_of
 from aggregator.index.query.rosters import find_rosters
 from aggregator.people import Gazetteer
+from aggregator.search.own_synonyms import NO_SYNONYMS, OwnSynonyms
 from aggregator.utils.days import Clock
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.queries import WatchQuery, WatchQueryParser
@@ -36,6 +37,7 @@ class WatchReportBuilder:
     query: Node
     now: datetime
     with_stories: bool = False
+    synonyms: OwnSynonyms = NO_SYNONYMS
 
     def build(self, report_day: date) -> CoverageReport:
         """Return the report on the week or the month before a day. Raises BadInput.
@@ -108,7 +110,8 @@ class WatchReportBuilder:
 
     @cached_property
     def _parser(self) -> WatchQueryParser:
-        return WatchQueryParser.from_gazetteer(lambda: self.gazetteer, self._clock, self.index).for_watch(self.watch)
+        parser = WatchQueryParser.from_gazetteer(lambda: self.gazetteer, self._clock, self.index, self.synonyms)
+        return parser.for_watch(self.watch)
 
     @cached_property
     def _typed_query(self) -> WatchQuery:
