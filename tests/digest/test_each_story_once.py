@@ -115,6 +115,17 @@ def test_the_next_file_counts_the_night_and_the_table_still_lists_it(agency):
     assert "known_ids" not in json.loads(agency.read("json", SATURDAY))["roster"][0]
 
 
+def test_the_picture_is_that_of_the_first_story_that_is_new(agency):
+    hat, cap = (make_news(site, f"{STAR} wears a {site}", at=NOON + DAY) for site in ("hat", "cap"))
+    agency.add(FERRY, TIE)
+    write(agency, FRIDAY)
+    agency.add_event(hat, cap)
+    agency.now += DAY
+    edition = agency.service.mark_known_in_files(agency.digest(SATURDAY))
+    assert [event.id for event in edition.main_events] == [hat.id]
+    assert render(edition, "html", picture="photo").count("cid:photo") == 1
+
+
 def test_a_file_that_a_correction_rewrites_still_only_counts(agency):
     hat = make_news("hat", f"{STAR} wears a hat", at=NOON + DAY)
     agency.add(FERRY, TIE)
