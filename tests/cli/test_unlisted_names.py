@@ -45,8 +45,8 @@ def find_titles(index, watch_name, parser_index):
     [
         ('about:"Kwabzo"', ["tour", "tuba"]),
         ("celebrity:kwabzo's", ["tour", "tuba"]),
-        ("tour OR goats -celebrity:Kwabzo", ["prize"]),
-        ('tour OR goats -celebrity:"Odile Merrowick"', ["tour"]),
+        ("+tour OR goats -celebrity:Kwabzo", ["prize"]),
+        ('+tour OR goats -celebrity:"Odile Merrowick"', ["tour"]),
     ],
 )
 def test_a_watch_takes_an_unlisted_name(run, index, query, slugs):
