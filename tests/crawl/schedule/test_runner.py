@@ -60,7 +60,8 @@ def test_a_crawl_that_says_so_counts_as_waiting_until_it_ends(program: Path) -> 
     job_runner = JobRunner(60)
     with ThreadPoolExecutor() as pool:
         future = pool.submit(job_runner.run, "crawl quill")
-        wait_until(lambda: job_runner.waiting_jobs == {"crawl quill"})
+        wait_until(lambda: future.done() or job_runner.waiting_jobs)
+        assert job_runner.waiting_jobs == {"crawl quill"}
         job_runner.stop()
     assert future.result().summary == "done"
     assert job_runner.waiting_jobs == set()
