@@ -148,5 +148,7 @@ def test_a_site_that_has_asked_for_a_pause_is_not_crawled_early(run, data_dir, m
     monkeypatch.setattr(launch, "build_crawl_plan", lambda config: Plan(config, {"glimmer": "1h"}))
     record_earlier_run(data_dir, "crawl glimmer", timedelta(minutes=58))
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
-        save_pauses(index, Mock(requested_pauses_s=lambda: {"news.example:443": 120}), paused_site)
+        throttles = Mock(requested_pauses_s=lambda: {"news.example:443": 120}, resting_hosts=set())
+        throttles.get.return_value.waits_between_crawls = False
+        save_pauses(index, throttles, paused_site)
     assert _due_sites(Config.load(), ["glimmer"], datetime.now(UTC), quiet=True) == expected
