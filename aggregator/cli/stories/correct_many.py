@@ -9,7 +9,7 @@ from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.query.nodes import Exact, Node, Not, wanted_leaves, wanted_values
+from aggregator.index.query.nodes import Exact, all_leaves, wanted_values
 from aggregator.model import Story
 from aggregator.operations.corrections.bulk_plans import BulkAction, BulkPlan, PlannedStory, plan_bulk_correction
 from aggregator.operations.corrections.corrector import Corrector
@@ -49,21 +49,13 @@ def correct_many(
 
 def _scan_query(config: Config, index: Index, text: str) -> Iterator[Story]:
     query = parse_selection(text, make_context(config, index).query_lookup, index)
-    if unknown := set(_list_sites(query)).difference(index.sites()):  # a misspelt -site: would spare nothing
+    sites = {leaf.value for leaf in all_leaves(query) if isinstance(leaf, Exact) and leaf.field == "site"}
+    if unknown := sites.difference(index.sites()):  # a misspelt -site: would spare nothing
         raise BadInput(f"--query names the site {min(unknown)[:80]!r}, which has no stories; see `aggregator stats`")
     for address in wanted_values(query, "url"):
         if address.endswith("/") and "*" not in address:
             print_message(f"note: url:{sanitize(address)} is one page; add a star for all that are beneath it")
     return index.scan(query)
-
-
-def _list_sites(query: Node) -> Iterator[str]:
-    """Yield the sites that a query asks for or excludes."""
-    for leaf in wanted_leaves(query):
-        if isinstance(leaf, Not):
-            yield from _list_sites(leaf.part)
-        elif isinstance(leaf, Exact) and leaf.field == "site":
-            yield leaf.value
 
 
 def _print_preview(plan: BulkPlan, *, is_complete: bool) -> None:
