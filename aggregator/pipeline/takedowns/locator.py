@@ -6,11 +6,12 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
+from aggregator.clusters.dedupe.originals import read_in_chunks
 from aggregator.index.base import Index
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import normalise_url, url_spellings
 from aggregator.model import Fetch, Story, from_stored
-from aggregator.pipeline.takedowns.owners import ScanTracker, UrlHistory, load_stories, merged_urls, part_urls
+from aggregator.pipeline.takedowns.owners import ScanTracker, UrlHistory, merged_urls, part_urls
 from aggregator.utils.page_numbers import is_in_slug
 from aggregator.utils.urls import story_id
 
@@ -47,14 +48,14 @@ class StoryLocator:
         stories = {story.id: story for story in self.index.get([*ids]) if story}
         for site in {record.site for record in records} | {story.site for story in stories.values()}:
             moved_ids = [id for id, history in self._load_histories(site).items() if any(map(history.has, spellings))]
-            stories |= {story.id: story for story in load_stories(self.index, moved_ids)}
+            stories |= {story.id: story for story in read_in_chunks(self.index.get, moved_ids)}
         return list(stories.values())
 
     def find_shown_stories(self, urls: Collection[str]) -> list[Story]:
         """Return what `find_stories` may miss: the stories that show one of these URLs, or have merged its page."""
         spellings = {*url_spellings(url) for url in urls}
         ids = {*self._unusual.by_url.get(spelling, ()) for spelling in spellings}
-        return list(load_stories(self.index, sorted(ids)))
+        return list(read_in_chunks(self.index.get, sorted(ids)))
 
     def find_part_stories(self, story: Story) -> Iterator[Story]:
         """Yield the merged pages of a story that are also stored on their own. One at "slug-2" may be another post."""
@@ -73,7 +74,7 @@ class StoryLocator:
     def _load_histories(self, site: str) -> dict[str, UrlHistory]:
         """Return the histories of a site's moved stories, by id."""
         if site not in self._histories_by_site:
-            stories = load_stories(self.index, self._unusual.moved_by_site[site])
+            stories = read_in_chunks(self.index.get, self._unusual.moved_by_site[site])
             self._histories_by_site[site] = {story.id: UrlHistory.of(story) for story in stories}
         return self._histories_by_site[site]
 
