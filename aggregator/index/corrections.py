@@ -110,7 +110,7 @@ def _with(correction: Correction, corrections: tuple[Correction, ...]) -> tuple[
 
 
 def _edit_corrections(index: Index, edits: Mapping[str, CorrectionsEdit]) -> None:
-    """edits: by story id."""
+    """Apply an edit to the decisions and the corrections of each story. The keys are the ids of the stories."""
     for story_id, edit in edits.items():
         _edit_decisions(index, story_id, partial(_apply_to_decisions, edit))
     index.correct(list(edits), lambda story: edits[story.id](story.corrections))

@@ -54,7 +54,7 @@ def find_name(name: str, person_id: str, field: Field, text: str) -> Iterator[Me
 
 
 def _find_words(name: str, person_id: str, field: Field, text: str, searched: str) -> Iterator[Mention]:
-    """searched: the text, perhaps with some words blanked out."""
+    """Yield the mentions of a name in *searched*, which is the text, perhaps with some words blanked out."""
     folded, pattern = fold_story_text(searched), " +".join(map(re.escape, key(name).split()))
     for match in re.finditer(rf"\b{pattern}\b", folded.words) if pattern else ():
         start, end = folded.span(*match.span())

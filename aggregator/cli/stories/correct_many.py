@@ -59,7 +59,7 @@ def _scan_query(config: Config, index: Index, text: str) -> Iterator[Story]:
 
 
 def _print_preview(plan: BulkPlan, *, is_complete: bool) -> None:
-    """is_complete: list all stories on stdout, instead of a few on stderr."""
+    """Print the stories that a plan changes: all of them on stdout if *is_complete*, and else a few on stderr."""
     if not plan.matches and not plan.unchanged_count:
         print_message("No visible story is selected.")
     groups = (

@@ -15,8 +15,9 @@ IMPLIED_FIELDS = frozenset({"published_source", "published_precision"})  # by a 
 
 @dataclass(frozen=True, slots=True)
 class PageDifference:
-    """fields: the old and the new value of each selected field that differs, as an export has them.
+    """How the story of a page changes with the present selectors.
 
+    fields: the old and the new value of each selected field that differs, as an export has them.
     problem: why the page gives no story with the new values, if it doesn't.
     """
 

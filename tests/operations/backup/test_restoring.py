@@ -315,7 +315,7 @@ def test_a_leftover_fulltext_index_is_not_used(tmp_path: Path) -> None:
 def test_a_backup_of_a_damaged_database_is_refused(
     config: Config, index: Index, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def copy_pages(file: Path) -> None:  # as earlier releases did; a backup now builds the SQL indexes anew
+    def copy_pages(file: Path) -> None:  # as earlier releases did; a backup now rebuilds the SQL indexes
         with closing(sqlite3.connect(database)) as db, closing(sqlite3.connect(file)) as copy:
             db.backup(copy)
 
