@@ -15,9 +15,9 @@ from aggregator.config import Config
 from aggregator.crawl.pages.item_editing import run_item_editor, to_response
 from aggregator.errors import BadInput
 from aggregator.model import Page, Story
-from aggregator.pipeline.item import Item
-from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.pipeline.scrapy_settings import scrapy_settings
+from aggregator.pipeline.components.scrapy_settings import scrapy_settings
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.reading import files
 from aggregator.spiders.base import NewsSpider

@@ -15,10 +15,10 @@ from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.operations.importing.importer import parse_story
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.watch import Pace, Watch, WatchQueryParser, add_watch
 from aggregator.watch.checks import check_watches
-from aggregator.watch.scope import WatchScope
+from aggregator.watch.query.scope import WatchScope
 from benchmarks import labelled
 from benchmarks.results import Results
 

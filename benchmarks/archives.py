@@ -17,7 +17,7 @@ from tempfile import TemporaryDirectory
 from aggregator.config import project
 from aggregator.crawl.specs.loading import scan_sites
 from aggregator.pipeline.archive.foreign import ForeignReader
-from aggregator.pipeline.foreign_pages import SiteFinder
+from aggregator.pipeline.archive.foreign_pages import SiteFinder
 from benchmarks import labelled
 from benchmarks.results import Results
 

@@ -21,7 +21,7 @@ from aggregator.index import Index, open_index
 from aggregator.index.query.nodes import Everything
 from aggregator.model import Profile, Story
 from aggregator.operations.importing.importer import parse_story
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from benchmarks import labelled
 
 DIFFERENT_STORIES = 2_100  # the later ones of the set are left for crawls

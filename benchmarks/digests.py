@@ -24,7 +24,7 @@ from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.operations.importing.importer import parse_story
 from aggregator.people import load
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.watch.digest_series import open_watch_digests
 from aggregator.watch.watch import Watch
 from benchmarks import labelled

@@ -11,7 +11,7 @@ import settings
 from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.model import Page
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.revisions.marks import story_marks
 from aggregator.revisions.merge import merge_story
 from benchmarks import labelled

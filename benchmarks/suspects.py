@@ -14,7 +14,7 @@ import trafilatura
 from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.model import Page
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.utils.printable import comparison_key
 from benchmarks import labelled, scrapinghub
 from benchmarks.labelled import LabelledPage

@@ -22,7 +22,7 @@ from starlette.testclient import TestClient
 
 from aggregator.config import Config
 from aggregator.index import open_index
-from aggregator.search.own_synonyms import NO_SYNONYMS, load_synonyms
+from aggregator.search.words.own_synonyms import NO_SYNONYMS, load_synonyms
 from aggregator.utils.days import Clock
 from aggregator.web.app import create_app
 from aggregator.web.context import AppContext

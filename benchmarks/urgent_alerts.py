@@ -17,7 +17,7 @@ from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.operations.importing.importer import parse_story
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches
 from benchmarks import labelled

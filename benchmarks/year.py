@@ -16,8 +16,8 @@ from typing import Any
 from aggregator.config import Config
 from aggregator.model import Story
 from aggregator.operations.importing.importer import parse_story
-from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.watch.grave_news import UrgencyJudge
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.watch.alerts.grave_news import UrgencyJudge
 from benchmarks import labelled
 from benchmarks.results import Results
 

@@ -1,6 +1,6 @@
 """Stores the story in Elasticsearch or in the embedded index, as the setting INDEX says.
 
-`aggregator/pipeline/writer.py` collects the stories into batches. On Elasticsearch,
+`aggregator/pipeline/writing/writer.py` collects the stories into batches. On Elasticsearch,
 `aggregator/index/elastic/stories.py` merges each batch with the stored stories, and writes it in bulk. Duplicates are
 marked after that; see `pipelines/dedupe.py`.
 """

@@ -13,7 +13,7 @@ import aggregator
 from aggregator.custom_fields import MAX_KEYS, clean_custom
 from aggregator.index import open_index
 from aggregator.model import HEADLINE, Story, from_json, to_dict, to_json
-from aggregator.pipeline.exports import story_to_dict
+from aggregator.pipeline.exporting.exports import story_to_dict
 from aggregator.revisions.merge import combine_stories, merge_story
 from tests.support.backends import fill_index
 from tests.support.project import Project

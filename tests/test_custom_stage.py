@@ -9,7 +9,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.model import Page
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from pipelines.extract import Extract
 
 DOCUMENT = Path(__file__).parents[1] / "docs" / "scrapy-reference.md"

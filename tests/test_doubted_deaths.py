@@ -6,9 +6,9 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import render
-from aggregator.digest.old_news import drop_old_news
-from aggregator.digest.render import headline
-from aggregator.digest.updates import update_edition
+from aggregator.digest.building.old_news import drop_old_news
+from aggregator.digest.building.updates import update_edition
+from aggregator.digest.rendering.render import headline
 from aggregator.search.ranking.caveat_reading import read_caveats
 from aggregator.search.ranking.doubted_deaths import find_doubt
 from aggregator.search.ranking.events import WeightedEvent

@@ -19,9 +19,9 @@ from aggregator.index import Index, open_index
 from aggregator.index.query.nodes import Between, Exact
 from aggregator.model import Evidence, Story, TaggedPerson
 from aggregator.utils.days import Clock
+from aggregator.watch.alerts.detection import find_alerts
+from aggregator.watch.alerts.event_loader import EventLoader
 from aggregator.watch.bulletin import AlertHistory
-from aggregator.watch.detection import find_alerts
-from aggregator.watch.event_loader import EventLoader
 from aggregator.watch.report import CoverageReport, build_report, render_html, render_text, report_workbook
 from aggregator.watch.watch import Watch
 from tests.support.newsroom import NOON, ODALYS, TAVIAN

@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import render
-from aggregator.digest.updates import update_edition
+from aggregator.digest.building.updates import update_edition
 from aggregator.index import open_index
 from tests.support.backends import BACKENDS, temporary_index
 from tests.support.digests import UTC_CLOCK, compose_digest

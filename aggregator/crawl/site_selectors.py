@@ -7,7 +7,7 @@ from aggregator.crawl.launch import select_sites
 from aggregator.crawl.pages.item_editing import ItemEditor
 from aggregator.crawl.specs.loading import scan_sites
 from aggregator.errors import BadInput, describe_error
-from aggregator.pipeline.scrapy_settings import scrapy_settings
+from aggregator.pipeline.components.scrapy_settings import scrapy_settings
 
 
 def load_item_editor(config: Config, site: str) -> ItemEditor:

@@ -5,16 +5,16 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from aggregator.config import Config
-from aggregator.digest.clips import clip_since_midnight
-from aggregator.digest.composing import compose, gather_unreported
-from aggregator.digest.editing import apply_stored_edits, find_edits, trim_since_midnight
-from aggregator.digest.edition import Edition
-from aggregator.digest.roster import name_since_midnight, note_stories
+from aggregator.digest.building.clips import clip_since_midnight
+from aggregator.digest.building.composing import compose, gather_unreported
+from aggregator.digest.building.roster import name_since_midnight, note_stories
+from aggregator.digest.building.since_midnight import find_since_midnight
+from aggregator.digest.building.updates import update_edition
+from aggregator.digest.contents.edition import Edition
+from aggregator.digest.editing.applying import apply_stored_edits, find_edits, trim_since_midnight
 from aggregator.digest.selection import Backlog, DayStories, people_query
 from aggregator.digest.series import Series
-from aggregator.digest.since_midnight import find_since_midnight
 from aggregator.digest.storage import DigestStore, StoredDigest
-from aggregator.digest.updates import update_edition
 from aggregator.index import Index
 from aggregator.index.query.nodes import Node
 from aggregator.people import Gazetteer

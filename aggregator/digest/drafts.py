@@ -6,9 +6,9 @@ from datetime import date, timedelta
 from uuid import uuid4
 
 from aggregator.channels import Channel, parse_channel
+from aggregator.digest.contents.edition import Edition
 from aggregator.digest.delivery import DigestOutcome, send_digest
-from aggregator.digest.edition import Edition
-from aggregator.digest.edits import KIND, DigestEdits, current_events, load_edits, update_edits
+from aggregator.digest.editing.edits import KIND, DigestEdits, current_events, load_edits, update_edits
 from aggregator.digest.receivers import list_missed_days
 from aggregator.digest.sending.outbox import Outbox
 from aggregator.digest.sending.recipients import find_recipient, set_first_day

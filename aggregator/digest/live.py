@@ -4,12 +4,12 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
 
-from aggregator.digest.editing import apply_edits, find_edits
-from aggregator.digest.edition import Edition
+from aggregator.digest.building.top_events import find_top_events
+from aggregator.digest.building.updates import update_edition
+from aggregator.digest.contents.edition import Edition
+from aggregator.digest.editing.applying import apply_edits, find_edits
 from aggregator.digest.selection import NEWS, Backlog, DayStories, TopEvents, gather, period_query
 from aggregator.digest.service import DigestService
-from aggregator.digest.top_events import find_top_events
-from aggregator.digest.updates import update_edition
 from aggregator.index import Search
 from aggregator.index.query.nodes import all_of
 from aggregator.search.ranking.events import NOT_WITHDRAWN

@@ -8,7 +8,7 @@ from aggregator.channels import Channel
 from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.digest.chosen import ChosenPerson
-from aggregator.digest.edition import Edition
+from aggregator.digest.contents.edition import Edition
 from aggregator.digest.selection import EVERYTHING
 from aggregator.digest.sending.recipients import digest_channels, due_recipients, find_recipient
 from aggregator.digest.sending.tag_warning import TagState

@@ -14,9 +14,9 @@ from typing import Protocol
 from aggregator.errors import AggregatorError
 from aggregator.pipeline.archive.runs import ArchiveWriter
 from aggregator.pipeline.run_pages import RunPages, RunParts
-from aggregator.pipeline.site_details import SiteDetails
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.takedowns.gate import TakedownGate
+from aggregator.pipeline.writing.site_details import SiteDetails
 
 log = logging.getLogger(__name__)
 MAX_SITES_AT_ONCE = 8  # each keeps a list in memory, and this many keep a core busy at one page a second

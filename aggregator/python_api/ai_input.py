@@ -3,9 +3,9 @@
 from dataclasses import fields, is_dataclass, replace
 from typing import Any
 
-from aggregator.digest.changes import StoryChange
-from aggregator.digest.items import DigestEntry, ItemUpdate
-from aggregator.digest.quotes import CreditedQuote, CreditedSummary
+from aggregator.digest.contents.changes import StoryChange
+from aggregator.digest.contents.items import DigestEntry, ItemUpdate
+from aggregator.digest.contents.quotes import CreditedQuote, CreditedSummary
 from aggregator.fetch.content_signals import AI_INPUT
 from aggregator.pipeline.publisher_signals import PublisherSignals
 

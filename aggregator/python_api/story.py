@@ -6,10 +6,10 @@ from html import escape
 from typing import Any, Final, Protocol, Self, overload
 
 from aggregator import model
-from aggregator.digest.excerpt import excerpt
+from aggregator.digest.contents.excerpt import excerpt
 from aggregator.errors import BadInput
-from aggregator.pipeline.exports import story_to_dict
-from aggregator.search.coverage.shown_labels import show_label
+from aggregator.pipeline.exporting.exports import story_to_dict
+from aggregator.search.sourcing.shown_labels import show_label
 from aggregator.utils.printable import sanitize
 from aggregator.utils.templates import safe_url
 

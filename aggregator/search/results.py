@@ -8,8 +8,8 @@ from aggregator.index import IndexResponse, Search
 from aggregator.index.base import ClusterBucket
 from aggregator.index.query.nodes import Everything, Node, wanted_values
 from aggregator.search.meaning import Interpretation
+from aggregator.search.names.untagged import UntaggedHeadlines
 from aggregator.search.nearest import NearMatches
-from aggregator.search.untagged import UntaggedHeadlines
 
 SortOrder = Literal["relevance", "newest", "oldest", "top"]
 

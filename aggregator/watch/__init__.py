@@ -1,6 +1,6 @@
 """Watches, which are saved searches, with the alerts and the reports that they send."""
 
-from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.query.parsing import WatchQueryParser
 from aggregator.watch.store import (
     add_watch,
     get_watch,

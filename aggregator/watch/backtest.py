@@ -12,9 +12,9 @@ from aggregator.index.query.nodes import Between, Node, all_of
 from aggregator.model import Story
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.utils.printable import sanitize
-from aggregator.watch.grave_news import UrgencyJudge
-from aggregator.watch.scope import WatchScope
-from aggregator.watch.urgency import SPIKE, RatedStory, choose_urgent
+from aggregator.watch.alerts.grave_news import UrgencyJudge
+from aggregator.watch.alerts.urgency import SPIKE, RatedStory, choose_urgent
+from aggregator.watch.query.scope import WatchScope
 from aggregator.watch.watch import Watch
 
 WEEK = timedelta(days=7)

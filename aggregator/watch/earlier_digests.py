@@ -10,16 +10,16 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from aggregator.digest import DigestStore, gather
-from aggregator.digest.changes import find_changes
 from aggregator.digest.chosen import ChosenPerson, match_chosen
+from aggregator.digest.contents.changes import find_changes
 from aggregator.digest.memory import ReportedIds, has_news
 from aggregator.digest.selection import LATE_DAYS
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.query.nodes import Node, Not, all_of, any_of
 from aggregator.utils.days import Clock
-from aggregator.watch.chosen_people import list_chosen
-from aggregator.watch.queries import WatchQuery, WatchQueryParser
+from aggregator.watch.query.chosen_people import list_chosen
+from aggregator.watch.query.parsing import WatchQuery, WatchQueryParser
 from aggregator.watch.store import list_earlier_versions
 from aggregator.watch.watch import Watch
 

@@ -3,11 +3,11 @@
 import base64
 import hmac
 
-from aggregator.digest.corrections import correct_items
+from aggregator.digest.editing.corrections import correct_items
 from aggregator.errors import UnknownWatch
 from aggregator.index import Index
-from aggregator.watch.queries import EVERYTHING, WatchQueryParser
-from aggregator.watch.rendering import render_feed
+from aggregator.watch.alerts.rendering import render_feed
+from aggregator.watch.query.parsing import EVERYTHING, WatchQueryParser
 from aggregator.watch.state import load_bulletins
 from aggregator.watch.store import get_feed_secret, list_watches
 from aggregator.watch.watch import Watch

@@ -27,11 +27,11 @@ from aggregator.web.context import AppContext
 from aggregator.web.requests.dependencies import CurrentContext, Slug, ThreadId
 from aggregator.web.requests.forwarded import public_url
 from aggregator.web.requests.parameters import SearchParams, run_search
+from aggregator.web.views.events.threads import load_thread
 from aggregator.web.views.followed import search_title
 from aggregator.web.views.quotations import in_quotation_marks
 from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import serialize_results
-from aggregator.web.views.threads import load_thread
 
 router = APIRouter(prefix="/feeds", tags=["feeds"])
 FeedFormat = Literal["atom", "rss", "json"]

@@ -32,7 +32,7 @@ from uuid import uuid4
 from elasticsearch import Elasticsearch
 
 from aggregator.index import Index, open_index
-from aggregator.search.common_words import update_common_words
+from aggregator.search.words.common_words import update_common_words
 from benchmarks.corpus import time_of
 from benchmarks.results import Results, median_unit_s
 from benchmarks.scale.news import YEAR_STORIES, fill_indexes, next_number

@@ -24,7 +24,8 @@ from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
 from aggregator.index.query.nodes import Between
 from aggregator.operations.backup import create_backup
-from aggregator.search import Searcher, SearchRequest, lookup
+from aggregator.search import Searcher, SearchRequest
+from aggregator.search.names import lookup
 from aggregator.utils.days import Clock
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import check_watches

@@ -46,9 +46,9 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.model import Story
 from aggregator.operations.importing.importer import parse_story
-from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.search.coverage import analyse_coverage
-from aggregator.watch.facts import extract_facts
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.search.sourcing import analyse_coverage
+from aggregator.watch.alerts.facts import extract_facts
 from benchmarks.scorers.rows import (
     ScorerRow,
     StoryRow,

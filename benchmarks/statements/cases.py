@@ -9,25 +9,25 @@ from zoneinfo import ZoneInfo
 
 from aggregator.attribution.outlet_names import outlet_name
 from aggregator.cli.terminal.formatting import format_shown_label
-from aggregator.digest.items import UPDATE_HEADINGS
+from aggregator.digest.contents.items import UPDATE_HEADINGS
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Story
 from aggregator.people.describe import describe_identity
 from aggregator.people.facts import is_listed
 from aggregator.search.analytics.trending import DEFAULT_PAST, MIN_SHOWN_STORIES, find_trending
-from aggregator.search.coverage import Coverage, analyse_coverage
-from aggregator.search.coverage.citations import denial_of
-from aggregator.search.coverage.denials import denies
-from aggregator.search.coverage.shown_labels import show_label
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.events import group_by_event
 from aggregator.search.ranking.overtaking import find_overtaking
 from aggregator.search.sites import load_outlets
+from aggregator.search.sourcing import Coverage, analyse_coverage
+from aggregator.search.sourcing.citations import denial_of
+from aggregator.search.sourcing.denials import denies
+from aggregator.search.sourcing.shown_labels import show_label
 from aggregator.search.threads import get_thread
 from aggregator.utils.days import Clock
 from aggregator.web.context import AppContext
 from aggregator.web.html.tree import OutletBranch, credit_tree
-from aggregator.web.views.person_facts import REPORT_AGE, build_profile
+from aggregator.web.views.people.person_facts import REPORT_AGE, build_profile
 from benchmarks.statements.news import IndexedNews
 
 STORY_CHARS = 8_000  # of the one story that a case is about

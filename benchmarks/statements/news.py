@@ -15,7 +15,7 @@ from aggregator.index.query.nodes import Everything
 from aggregator.model import Story
 from aggregator.operations.importing.importer import parse_story
 from aggregator.people import Gazetteer, load
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from benchmarks import labelled
 
 BATCH_SIZE = 200  # stories that are grouped at once, as after a crawl

@@ -69,7 +69,7 @@ def test_crawl_imports_no_digests_watches_or_channels() -> None:
     modules = list_imported_modules("crawl", "no-such-site")
     assert "aggregator.spiders.base" in modules
     assert not modules & {"aggregator.digest", "aggregator.watch", "aggregator.channels", "trafilatura"}
-    assert not modules & {"aggregator.search.coverage.cover", "aggregator.attribution.english"}
+    assert not modules & {"aggregator.search.sourcing.cover", "aggregator.attribution.english"}
 
 
 def test_a_crawl_on_a_server_does_not_import_the_embedded_index(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -81,7 +81,7 @@ def test_a_crawl_on_a_server_does_not_import_the_embedded_index(monkeypatch: pyt
 
 @pytest.mark.parametrize("arguments", [("schedule",), ("search", "--celebrity", "Tavi B")])
 def test_reading_commands_import_no_code_of_jobs(populated_dir: Path, arguments: tuple[str, ...]) -> None:
-    deferred = {"aggregator.clusters.dedupe.clusterer", "aggregator.digest.job", "aggregator.watch.checks"}
+    deferred = {"aggregator.clusters.dedupe.clusterer", "aggregator.digest.daily.job", "aggregator.watch.checks"}
     modules = list_imported_modules(*arguments)
     assert "aggregator.index.embedded.index" in modules
     assert not modules & deferred

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.pipeline import exports as records
+from aggregator.pipeline.exporting import exports as records
 from docs import reference
 
 FORMAT_SECTIONS = (Path(__file__).parents[2] / "docs" / "formats.md").read_text(encoding="utf-8").split("\n## ")

@@ -15,7 +15,7 @@ from aggregator.model import Correction, TaggedPerson
 from aggregator.people import load
 from aggregator.people.gazetteer import loading
 from aggregator.python_api.mcp_server import AssistantTools
-from aggregator.search.one_word import find_searched_name
+from aggregator.search.names.one_word import find_searched_name
 from aggregator.web.context import AppContext
 from aggregator.web.manage.watch_search import join_query
 from aggregator.web.readers import ReaderState

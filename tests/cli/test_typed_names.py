@@ -14,10 +14,10 @@ from aggregator.index import open_index
 from aggregator.model import Correction, TaggedPerson
 from aggregator.people import load
 from aggregator.people.gazetteer import loading
-from aggregator.search import namesakes
+from aggregator.search.names import namesakes
+from aggregator.search.names.typed_names import spell_out_tag, split_pair
 from aggregator.search.suggest import Suggester
-from aggregator.search.typed_names import spell_out_tag, split_pair
-from aggregator.watch.queries import parse_watch_query
+from aggregator.watch.query.parsing import parse_watch_query
 from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import SearchParams, run_search
 from aggregator.web.views.followed import search_key

@@ -12,13 +12,13 @@ from aggregator.channels.mail import DEFAULT_SENDER_NAME
 from aggregator.config import Config
 from aggregator.config.settings import DEFAULT_WEB_NAME, LOCALE_DIR, list_digest_languages
 from aggregator.config.translation import gettext, ngettext, use_language
-from aggregator.digest.changes import CHANGE_KINDS
-from aggregator.digest.items import UPDATE_HEADINGS
-from aggregator.digest.placeholder import PLACEHOLDER
-from aggregator.digest.render import DEFAULT_NAME
+from aggregator.digest.contents.changes import CHANGE_KINDS
+from aggregator.digest.contents.items import UPDATE_HEADINGS
+from aggregator.digest.contents.placeholder import PLACEHOLDER
+from aggregator.digest.rendering.render import DEFAULT_NAME
 from aggregator.errors import BadSetting
 from aggregator.model import EVIDENCE_HEADINGS
-from aggregator.search.coverage.shown_labels import PLAIN_HEADING
+from aggregator.search.sourcing.shown_labels import PLAIN_HEADING
 
 # These reach `gettext` in variables, where Babel can't find them.
 LABELS = {PLAIN_HEADING, *EVIDENCE_HEADINGS.values(), *UPDATE_HEADINGS.values(), *CHANGE_KINDS}

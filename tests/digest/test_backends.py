@@ -7,8 +7,8 @@ from secrets import token_hex
 import pytest
 
 from aggregator.digest import render
+from aggregator.digest.building.updates import update_edition
 from aggregator.digest.formats import FILE_FORMATS
-from aggregator.digest.updates import update_edition
 from aggregator.index import Index, open_index
 from aggregator.model import Notice
 from tests.support.digests import compose_digest, make_daily_stories, make_story_about

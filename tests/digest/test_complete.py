@@ -14,8 +14,8 @@ from lxml import etree
 
 from aggregator.channels.chat import chat_payloads
 from aggregator.digest import StoredDigest, render
-from aggregator.digest.clip_parts import list_shorter
 from aggregator.digest.formats import FILE_FORMATS
+from aggregator.digest.layout.clip_parts import list_shorter
 from aggregator.digest.sending import messages
 from aggregator.model import Notice
 from aggregator.people.gazetteer.notation import slug

@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.digest.drafts import change_clips, open_days, send_draft
-from aggregator.digest.edits import load_edits
+from aggregator.digest.editing.edits import load_edits
 from aggregator.errors import BadInput
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON

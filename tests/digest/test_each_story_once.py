@@ -8,8 +8,8 @@ import pytest
 from aggregator.channels import Sender, parse_channel
 from aggregator.channels.message import NotDelivered
 from aggregator.digest import file_name, render
-from aggregator.digest.clip_parts import list_shorter
 from aggregator.digest.delivery import send_digest
+from aggregator.digest.layout.clip_parts import list_shorter
 from aggregator.digest.sending import messages
 from aggregator.model import Notice
 from aggregator.watch import update_watch

@@ -6,7 +6,7 @@ from typing import get_args
 import pytest
 
 from aggregator.digest import BriefEvent, Edition, render
-from aggregator.digest.parts import Arrangement, DigestPart, PartItem, PartKind
+from aggregator.digest.contents.parts import Arrangement, DigestPart, PartItem, PartKind
 from tests.support.clients import FRIDAY, STAR, make_news
 from tests.support.newsroom import NOON
 
@@ -23,7 +23,7 @@ def test_every_kind_of_part_is_printed(agency, monkeypatch, form):
         brief = BriefEvent(kind, kind, "A headline", f"https://a.example/{kind}", "A")
         parts.append(DigestPart(kind, "A heading", (PartItem(brief),)))
     arrangement = Arrangement(tuple(parts), "7 events", 1)
-    monkeypatch.setattr(import_module("aggregator.digest.arrangement"), "arrange_events", lambda _: arrangement)
+    monkeypatch.setattr(import_module("aggregator.digest.layout.arrangement"), "arrange_events", lambda _: arrangement)
     text = render(Edition(FRIDAY, "UTC", NOON, 7, 0), form)
     assert [kind for kind in kinds if f"https://a.example/{kind}" in text] == kinds
     assert event.lead.url in text

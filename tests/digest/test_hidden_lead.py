@@ -7,9 +7,9 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import Edition, render
-from aggregator.digest.corrections import correct_edition
-from aggregator.digest.daily_files import write_html
-from aggregator.digest.editing import shorten_event
+from aggregator.digest.daily.daily_files import write_html
+from aggregator.digest.editing.applying import shorten_event
+from aggregator.digest.editing.corrections import correct_edition
 from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown

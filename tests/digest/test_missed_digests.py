@@ -8,7 +8,7 @@ import pytest
 
 from aggregator.channels import parse_channel
 from aggregator.digest.delivery import send_digest
-from aggregator.digest.edits import DigestEdits, update_edits
+from aggregator.digest.editing.edits import DigestEdits, update_edits
 from aggregator.digest.service import DigestService
 from tests.support.digest_series import send_all_due
 from tests.support.durations import DAY, HOUR

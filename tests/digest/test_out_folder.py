@@ -2,7 +2,7 @@
 
 import pytest
 
-from aggregator.digest.edits import update_edits
+from aggregator.digest.editing.edits import update_edits
 from aggregator.digest.storage import stored_paths
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.takedown.forget import take_down

@@ -9,9 +9,9 @@ import pytest
 
 from aggregator.channels import parse_channel
 from aggregator.digest import file_name, render
-from aggregator.digest.daily_files import write_html
+from aggregator.digest.daily.daily_files import write_html
 from aggregator.digest.delivery import send_digest
-from aggregator.digest.edits import DigestEdits, update_edits
+from aggregator.digest.editing.edits import DigestEdits, update_edits
 from aggregator.digest.service import DigestService
 from aggregator.index.takedowns import Takedown
 from aggregator.model import Story

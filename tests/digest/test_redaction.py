@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from aggregator.digest import DigestStore, file_name, render
+from aggregator.digest.files.tracing import DigestFolder
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.redaction import redact_edition, redact_folder
-from aggregator.digest.tracing import DigestFolder
 from aggregator.errors import BadInput
 from tests.support.digests import DAY, save_digest
 from tests.support.editions import CHANGE, EDITION, ENTRY, LINK

@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 
 from aggregator.config import Config
+from aggregator.digest.contents.placeholder import PLACEHOLDER
 from aggregator.digest.delivery import send_digest
-from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.digest.service import DigestService
 from aggregator.digest.storage import DigestStore
 from aggregator.index import open_index
@@ -98,13 +98,13 @@ def test_a_takedown_just_before_a_digest_is_stored_leaves_nothing_of_the_story(d
 @both_kinds
 def test_a_takedown_just_before_a_file_is_written_leaves_nothing_of_the_story(desk, monkeypatch, takedown):
     def take_down_and_save(*arguments):
-        monkeypatch.setattr("aggregator.digest.files.save", files.save)
+        monkeypatch.setattr("aggregator.digest.files.folder.save", files.save)
         forget.take_down(desk.config, desk.index, takedown)
         files.save(*arguments)
 
     digests = open_digests(desk)
     stored, _ = digests.load_uncorrected(FRIDAY)
-    monkeypatch.setattr("aggregator.digest.files.save", take_down_and_save)
+    monkeypatch.setattr("aggregator.digest.files.folder.save", take_down_and_save)
     digests.write_file(desk.config.digest_dir / "friday.md", stored.edition, "markdown")
     assert "friday.md" in find_files_with(desk.config.digest_dir, PIER.title)
     assert find_files_with(desk.config.digest_dir, QUAY.title) == []

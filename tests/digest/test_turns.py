@@ -2,8 +2,8 @@
 
 import pytest
 
-from aggregator.digest.old_news import DENIAL_WEIGHT, drop_old_news
-from aggregator.digest.updates import update_edition
+from aggregator.digest.building.old_news import DENIAL_WEIGHT, drop_old_news
+from aggregator.digest.building.updates import update_edition
 from aggregator.search.ranking.events import WeightedEvent
 from tests.support.digests import UTC_CLOCK, compose_digest
 from tests.support.past_year import HIM

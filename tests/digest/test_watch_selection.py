@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest import DigestStore, Edition, render
-from aggregator.digest.events import MAX_EVENTS, MAX_WATCHED_PER_PERSON
+from aggregator.digest.building.events import MAX_EVENTS, MAX_WATCHED_PER_PERSON
 from aggregator.index import Index
 from aggregator.index.query.nodes import Everything, Exact, Node, Not, Words, any_of
 from aggregator.index.query.unknown_names import match_unknown_name

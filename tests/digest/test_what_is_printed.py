@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.digest import render
-from aggregator.digest.items import BriefEvent
+from aggregator.digest.contents.items import BriefEvent
 from aggregator.digest.sending.chat import list_chat_items
 from aggregator.happenings.labels import label_happenings
 from tests.support.clients import SMALL, STAR, STRANGER, make_news

@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.happenings.news import is_look_back, news_happenings
 from aggregator.search.ranking.weight import news_weight
-from aggregator.watch.grave_news import find_grave_news
+from aggregator.watch.alerts.grave_news import find_grave_news
 from tests.support.happenings import make_labelled_story, tag_and_label
 
 

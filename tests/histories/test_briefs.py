@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from aggregator.pipeline.recheck import MAX_FAILURES
+from aggregator.pipeline.writing.recheck import MAX_FAILURES
 from aggregator.revisions.marks import story_marks
 from tests.support import inline_crawl
 from tests.support.changing_outlet import HOME, ChangingOutlet

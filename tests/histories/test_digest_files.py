@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import file_name, render
-from aggregator.digest.files import find_linked_urls, read_file
+from aggregator.digest.files.folder import find_linked_urls, read_file
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.index.takedowns import Takedown, normalise_url
 from aggregator.operations.corrections.corrector import Corrector

@@ -6,9 +6,9 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import file_name
-from aggregator.digest.edits import KIND as DRAFT_KIND
-from aggregator.digest.edits import update_edits
-from aggregator.digest.file_sources import SOURCES_FOLDER
+from aggregator.digest.editing.edits import KIND as DRAFT_KIND
+from aggregator.digest.editing.edits import update_edits
+from aggregator.digest.files.sources import SOURCES_FOLDER
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.errors import BadInput
 from aggregator.index.audit_log import load_changes

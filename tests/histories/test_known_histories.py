@@ -6,13 +6,13 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from aggregator.digest.edits import load_edits, update_edits
+from aggregator.digest.editing.edits import load_edits, update_edits
 from aggregator.index import forwarding
 from aggregator.index.pagelog import story_at
 from aggregator.operations.importing.importer import import_files
 from aggregator.operations.retention import apply_retention
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.exports import csv_lines, story_to_dict
+from aggregator.pipeline.exporting.exports import csv_lines, story_to_dict
 from tests.support import inline_crawl
 from tests.support.backends import temporary_server_index
 from tests.support.changing_outlet import ChangingOutlet

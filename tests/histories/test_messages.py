@@ -36,7 +36,7 @@ RANDOM_HISTORIES, STEPS_PER_HISTORY = 3, 10
 @pytest.fixture(autouse=True)
 def every_event_is_chosen(monkeypatch):
     """So a story that was there to choose from is in the digest."""
-    monkeypatch.setattr("aggregator.digest.events.MIN_WEIGHT", 0)
+    monkeypatch.setattr("aggregator.digest.building.events.MIN_WEIGHT", 0)
 
 
 def play(folder, steps, **options):

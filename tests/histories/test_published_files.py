@@ -12,10 +12,10 @@ import pytest
 from aggregator.config import Config
 from aggregator.config.translation import gettext, use_language
 from aggregator.digest import file_name, render
-from aggregator.digest.file_news import FileNews
-from aggregator.digest.file_sources import SOURCES_FOLDER
+from aggregator.digest.contents.placeholder import PLACEHOLDER
+from aggregator.digest.files.news import FileNews
+from aggregator.digest.files.sources import SOURCES_FOLDER
 from aggregator.digest.formats import FILE_FORMATS
-from aggregator.digest.placeholder import PLACEHOLDER
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import BadInput
 from aggregator.index import open_index, unfinished_takedowns
@@ -398,7 +398,7 @@ def test_a_file_of_several_days_is_named_if_its_stored_digest_has_lost_an_event(
 def test_a_takedown_asks_the_index_only_about_the_files_that_may_have_the_story(desk):
     desk.write(FRIDAY, for_client=True)
     desk.lose_sources()
-    with patch("aggregator.digest.tracing.FileNews", wraps=FileNews) as look_up_news:
+    with patch("aggregator.digest.files.tracing.FileNews", wraps=FileNews) as look_up_news:
         desk.forget("dock")
         assert not look_up_news.called
         desk.forget("quay")

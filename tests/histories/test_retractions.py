@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.digest import gather
-from aggregator.digest.changes import find_changes
+from aggregator.digest.contents.changes import find_changes
 from aggregator.index.query.nodes import Everything, Words
 from aggregator.pipeline.archive import runs
 from aggregator.revisions.marks import story_marks
@@ -71,7 +71,7 @@ def earlier_release():
     """It recognised none of these notices."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("aggregator.reading.notices.find_notices", lambda *lines, **details: ())
-        patch.setattr("aggregator.pipeline.withdrawals.find_withdrawal", lambda *arguments: None)
+        patch.setattr("aggregator.pipeline.edits.withdrawals.find_withdrawal", lambda *arguments: None)
         patch.setattr("aggregator.revisions.edits.may_add_notice", lambda *arguments: False)
         yield
 

@@ -9,7 +9,7 @@ import pytest
 from aggregator.index import Index, open_index
 from aggregator.index.query.nodes import Everything
 from aggregator.model import Story
-from aggregator.search.analytics.hot_clusters import regroup
+from aggregator.search.analytics.cluster_loading import regroup
 from tests.support.backends import put_and_group, temporary_server_index
 from tests.support.event_texts import BAKERY, GUESTS, WEDDING
 from tests.support.invented_events import make_events

@@ -7,8 +7,8 @@ from aggregator.index import Index
 from aggregator.index.query.fields import Lookup
 from aggregator.index.query.nodes import Everything
 from aggregator.search.analytics.timeline import count_over_time
-from aggregator.search.lookup import parse_time_range
-from aggregator.search.parsing import parse_user_query
+from aggregator.search.interpretation.parsing import parse_user_query
+from aggregator.search.names.lookup import parse_time_range
 from aggregator.utils.days import Clock
 from tests.support.stories import make_story
 

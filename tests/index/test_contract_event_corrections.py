@@ -19,7 +19,7 @@ from aggregator.model import Correction, Story
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.corrections.event_wide import covered_stories, plan_removal
 from aggregator.people.gazetteer.loading import load
-from aggregator.search.scoring import match_person
+from aggregator.search.interpretation.scoring import match_person
 from tests.support.lawsuit_story import load_story
 from tests.support.namesakes import COPY, EVENT, FOLLOW_UP, LATER, TOUR, make_described_story
 from tests.support.newsroom import NOON, ODALYS, TAVIAN

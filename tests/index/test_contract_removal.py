@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from aggregator.index import Index, Search
 from aggregator.index.query.nodes import Exact
 from aggregator.model import Absence, Notice, Story
-from aggregator.pipeline.removals import ALWAYS_PLAUSIBLE, RemovalTracker
+from aggregator.pipeline.writing.removals import ALWAYS_PLAUSIBLE, RemovalTracker
 from aggregator.utils.urls import canonical, story_id
 from tests.support.stories import day, make_page_record, make_story
 

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
-from aggregator.digest.daily_files import write_html
-from aggregator.digest.render import file_name, render
+from aggregator.digest.daily.daily_files import write_html
+from aggregator.digest.rendering.render import file_name, render
 from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.retag_queue import RetagTask, add_task
@@ -18,7 +18,7 @@ from aggregator.operations.jobs.retag import QueueRetagger
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
 from aggregator.watch import feed
-from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.query.parsing import WatchQueryParser
 from aggregator.watch.store import get_feed_secret
 from tests.support.digest_series import for_watch
 from tests.support.durations import DAY, HOUR

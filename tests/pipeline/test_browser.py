@@ -20,10 +20,10 @@ from aggregator.fetch.browser.render import Render
 from aggregator.fetch.browser_settings import PROGRAMS
 from aggregator.fetch.failures import NoBrowser
 from aggregator.model import Page
-from aggregator.pipeline.outcomes import count_dropped
-from aggregator.pipeline.script_pages import MAX_BYTES, needs_javascript
+from aggregator.pipeline.extraction.script_pages import MAX_BYTES, needs_javascript
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.stats.site_status import site_status
+from aggregator.pipeline.writing.outcomes import count_dropped
 from tests.support.articles import ARTICLE_PARAGRAPHS
 from tests.support.mock_site import MockResponse, MockSite
 from tests.support.project import Project

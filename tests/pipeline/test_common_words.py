@@ -12,8 +12,8 @@ from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.operations.importing.importer import import_files
 from aggregator.runs import ProjectRun
-from aggregator.search import common_words
-from aggregator.search.common_words import find_corrections
+from aggregator.search.words import common_words
+from aggregator.search.words.common_words import find_corrections
 from tests.support.stories import make_story
 
 

@@ -9,7 +9,7 @@ from aggregator.config import Config
 from aggregator.drops import Consent
 from aggregator.model import HEADLINE, Page, Story
 from aggregator.pipeline.error_pages import reject_consent_teaser
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from tests.support.pages import FETCHED, make_article, make_page
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")

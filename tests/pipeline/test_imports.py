@@ -23,7 +23,7 @@ from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import Claim, Evidence, Story
 from aggregator.operations.importing import importer
 from aggregator.operations.importing.values import MAX_LIST_CHARS, _parse_list, parse_authors, parse_language
-from aggregator.pipeline import exports
+from aggregator.pipeline.exporting import exports
 from aggregator.utils.opendocument import MIME_TYPE
 from tests.support.newsroom import NOON, make_full_story
 

@@ -8,8 +8,8 @@ import pytest
 
 from aggregator.operations.importing.values import MAX_LIST_CHARS, parse_authors
 from aggregator.pipeline.batch import Batch
-from aggregator.pipeline.item import Item
-from aggregator.pipeline.writer import MAX_WAITING_BYTES, BatchedIndexWriter
+from aggregator.pipeline.items.item import Item
+from aggregator.pipeline.writing.writer import MAX_WAITING_BYTES, BatchedIndexWriter
 from tests.support.pages import make_page
 from tests.support.stories import make_story
 

@@ -9,8 +9,8 @@ import pytest
 from aggregator.config import Config
 from aggregator.crawl.discovery.feeds import parse_feed
 from aggregator.model import HEADLINE, Headline, Page
-from aggregator.pipeline.item import Item
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.pipeline.items.item import Item
 from aggregator.revisions.merge import merge_story
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")

@@ -9,7 +9,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.drops import Listing, NotHtml, Refused
 from aggregator.model import Headline, Page, Story
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from tests.support.newsroom import NOON
 
 SUMMARY = "Odalys Merrowick sold her first loaf on Friday. <b>Tavian Brightwater</b> ate it.<script>x()</script>"

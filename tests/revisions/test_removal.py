@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from aggregator.drops import Drop, Gone, Listing, LoginWall, NotFound, SoftError, TakenDown
 from aggregator.model import Absence, Page
-from aggregator.pipeline.removals import detect_absence
+from aggregator.pipeline.writing.removals import detect_absence
 from aggregator.revisions.removal import CONFIRMATION_DELAY, DELIBERATE_REASONS, merge_absences, removal_time
 
 NOON = datetime(2026, 11, 20, 12, tzinfo=UTC)

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from aggregator.index import Index
-from aggregator.search.name_recognition import NameRecogniser
+from aggregator.search.names.name_recognition import NameRecogniser
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER, STORIES, Find, make_finder
 from tests.support.stories import day

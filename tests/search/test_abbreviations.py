@@ -6,9 +6,9 @@ import pytest
 
 from aggregator.index import Index
 from aggregator.index.query.parser import parse
-from aggregator.search.lookup import build_lookup
-from aggregator.search.titles import find_phrase
-from aggregator.watch.queries import parse_watch_query
+from aggregator.search.names.lookup import build_lookup
+from aggregator.search.words.titles import find_phrase
+from aggregator.watch.query.parsing import parse_watch_query
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER
 from tests.support.stories import day, make_story

@@ -8,11 +8,11 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index.query.periods import find_period
 from aggregator.search import Searcher, SearchRequest
-from aggregator.search.lookup import build_lookup, parse_time_range
-from aggregator.search.parsing import parse_words
-from aggregator.search.times import split_time
+from aggregator.search.interpretation.parsing import parse_words
+from aggregator.search.names.lookup import build_lookup, parse_time_range
+from aggregator.search.words.times import split_time
 from aggregator.utils.days import Clock
-from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.query.parsing import WatchQueryParser
 from aggregator.watch.report import parse_report_period
 from tests.support.searching import GAZETTEER
 

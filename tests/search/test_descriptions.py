@@ -8,8 +8,8 @@ import pytest
 from aggregator.index.query.fields import Lookup
 from aggregator.index.query.parser import parse
 from aggregator.search.descriptions import QueryDescriber
+from aggregator.search.interpretation.parsing import parse_with_time
 from aggregator.search.meaning import Chip
-from aggregator.search.parsing import parse_with_time
 from aggregator.utils.days import Clock
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 19, 15, tzinfo=UTC))

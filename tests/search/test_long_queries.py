@@ -15,9 +15,9 @@ from aggregator.index.query.nodes import Exact, Words
 from aggregator.index.query.normalize import normalize_query
 from aggregator.index.query.parser import MAX_LISTED_NAMES, MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
 from aggregator.index.query.spellings import MAX_PHRASE_WORDS
-from aggregator.search.parsing import TypedQuery, find_typed_phrase, parse_user_query
-from aggregator.search.times import split_time
-from aggregator.search.titles import find_phrase
+from aggregator.search.interpretation.parsing import TypedQuery, find_typed_phrase, parse_user_query
+from aggregator.search.words.times import split_time
+from aggregator.search.words.titles import find_phrase
 from aggregator.utils.days import Clock
 from tests.support.backends import put_and_group
 from tests.support.effort import measure_effort

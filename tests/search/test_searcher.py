@@ -8,7 +8,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
 from aggregator.index.query.nodes import Exact
-from aggregator.search.explanations import explain_scores
+from aggregator.search.hits.explanations import explain_scores
 from tests.support.backends import fill_index
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.paging import follow_pages

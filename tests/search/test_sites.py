@@ -9,7 +9,7 @@ from aggregator.index.query.fields import Lookup
 from aggregator.index.query.nodes import Exact
 from aggregator.index.query.parser import parse
 from aggregator.index.query.site_addresses import PATH_NOTE
-from aggregator.search.lookup import build_lookup
+from aggregator.search.names.lookup import build_lookup
 from aggregator.search.sites import (
     add_publishers,
     add_stored_publishers,

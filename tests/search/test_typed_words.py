@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.index import Index, Search
 from aggregator.index.highlight import END, START
-from aggregator.search.titles import PrintedPhrase, find_phrase
+from aggregator.search.words.titles import PrintedPhrase, find_phrase
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import KIT, ZORA, Find, result_ids
 from tests.support.stories import make_story

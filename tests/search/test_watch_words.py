@@ -12,11 +12,11 @@ from aggregator.index.query.nodes import Exact
 from aggregator.index.query.senses import DATA, find_sense
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.search.lookup import build_lookup, resolve_names
-from aggregator.search.name_recognition import NameRecogniser
-from aggregator.search.name_titles import find_titles
+from aggregator.search.names.lookup import build_lookup, resolve_names
+from aggregator.search.names.name_recognition import NameRecogniser
+from aggregator.search.names.name_titles import find_titles
 from aggregator.utils.wordlists import read_list
-from aggregator.watch.queries import parse_watch_query
+from aggregator.watch.query.parsing import parse_watch_query
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER, KIT, MILO, ZORA, Find, result_ids
 from tests.support.stories import day, make_person, make_story

@@ -9,9 +9,9 @@ from aggregator.index.query.fields import Lookup
 from aggregator.index.query.nodes import Words
 from aggregator.index.query.parser import MAX_QUERY_CHARS, MAX_TERMS
 from aggregator.search import SearchRequest
-from aggregator.search.collapsing import MAX_QUERIES, EventCollapser
-from aggregator.search.parsing import parse_user_query
-from aggregator.search.plan import parse_request
+from aggregator.search.hits.collapsing import MAX_QUERIES, EventCollapser
+from aggregator.search.interpretation.parsing import parse_user_query
+from aggregator.search.interpretation.plan import parse_request
 from tests.support.stories import day
 
 

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
-from aggregator.pipeline.backfill_pages import needs_fetch
+from aggregator.pipeline.writing.backfill_pages import needs_fetch
 from aggregator.runs import replay
 from aggregator.utils.urls import canonical
 from tests.support.archived_pages import FETCHED, write_unfinished_file

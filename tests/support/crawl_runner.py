@@ -21,8 +21,8 @@ from aggregator.drops import EmptyPage
 from aggregator.errors import AggregatorError
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
-from aggregator.pipeline import site_details
 from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.writing import site_details
 from aggregator.runs import ProjectRun
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, Stage

@@ -6,9 +6,9 @@ from typing import Any
 
 from aggregator.channels import Message
 from aggregator.digest import DigestStore, Edition, StoredDigest, compose
-from aggregator.digest.composing import gather_unreported
+from aggregator.digest.building.composing import gather_unreported
+from aggregator.digest.daily.due import send_due
 from aggregator.digest.delivery import DigestOutcome
-from aggregator.digest.due import send_due
 from aggregator.digest.selection import EVERYTHING
 from aggregator.digest.sending.outbox import Outbox
 from aggregator.digest.service import DigestService

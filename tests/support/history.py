@@ -25,7 +25,7 @@ from aggregator.operations.takedown.forget import take_down
 from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.compaction import compact
-from aggregator.pipeline.exports import json_lines
+from aggregator.pipeline.exporting.exports import json_lines
 from aggregator.revisions.marks import story_marks
 from aggregator.runs import replay
 from aggregator.utils.urls import canonical

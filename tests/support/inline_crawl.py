@@ -21,12 +21,13 @@ from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
 from aggregator.fetch.throttle import HostThrottles
 from aggregator.index import Index, open_configured_index
-from aggregator.pipeline import edit_check, writer
 from aggregator.pipeline import run as run_module
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.edits import edit_check
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.pipeline.workers import pool
+from aggregator.pipeline.writing import writer
 from aggregator.runs import ProjectRun, replay_unfinished
 from aggregator.spiders import base
 from pipelines.archive import Archive
@@ -90,7 +91,7 @@ def inline_workers(config: Config) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(pool, "ProcessPool", InlinePool)
         patch.setattr(pool, "_pipeline", ReadPipeline.of(config))
-        patch.setattr("aggregator.pipeline.site_details.START_WAIT_S", 0)
+        patch.setattr("aggregator.pipeline.writing.site_details.START_WAIT_S", 0)
         patch.setattr(edit_check, "Batch", partial(edit_check.Batch, wait_s=0, apart_s=0))
         patch.setattr(writer, "BATCH_WAIT_S", 0)
         patch.setattr(writer, "BATCH_PAUSE_S", 0)

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from aggregator.digest import Format
-from aggregator.digest.own_templates import template_name
+from aggregator.digest.rendering.own_templates import template_name
 
 FOOTER = "Harbour Media Ltd"
 BROKEN = "{{ misspelt }}"

@@ -8,7 +8,7 @@ from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Group, Relationship
 from aggregator.search import Searcher, SearchRequest, SearchResult
-from aggregator.search.lookup import build_lookup
+from aggregator.search.names.lookup import build_lookup
 from aggregator.utils.days import Clock
 from tests.support.stories import make_person, make_story
 

@@ -13,9 +13,9 @@ import pytest
 
 from aggregator.index import Index
 from aggregator.index.query.nodes import Everything
-from aggregator.pipeline import exports
-from aggregator.pipeline.change_folder import ChangeFile, write_changes
-from aggregator.pipeline.export_changes import ChangeFormat
+from aggregator.pipeline.exporting import exports
+from aggregator.pipeline.exporting.change_folder import ChangeFile, write_changes
+from aggregator.pipeline.exporting.export_changes import ChangeFormat
 
 Rows = dict[str, dict[str, Any]]  # by story id
 

@@ -9,7 +9,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from aggregator.digest.files import overwrite_file
+from aggregator.digest.files.folder import overwrite_file
 from aggregator.digest.storage import write_record
 from aggregator.errors import BadInput
 from aggregator.operations.sites.verified import save_verified_dates, verified_dates_path

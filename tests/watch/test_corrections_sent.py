@@ -7,8 +7,8 @@ import pytest
 from aggregator.index.corrections import add_correction, remove_correction
 from aggregator.model import Correction
 from aggregator.watch import update_watch
+from aggregator.watch.alerts.redaction import redact_alerts
 from aggregator.watch.feed import current_feed_path, get_feed
-from aggregator.watch.redaction import redact_alerts
 from aggregator.watch.state import load_bulletins
 from tests.support.durations import DAY, HOUR
 from tests.support.happenings import tag_and_label

@@ -15,9 +15,9 @@ from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Page, Story
 from aggregator.operations.jobs.retag import QueueRetagger
-from aggregator.pipeline.edit_check import EditChecker
-from aggregator.pipeline.item import Item
-from aggregator.watch.muting import mute_new_matches
+from aggregator.pipeline.edits.edit_check import EditChecker
+from aggregator.pipeline.items.item import Item
+from aggregator.watch.alerts.muting import mute_new_matches
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import NOON

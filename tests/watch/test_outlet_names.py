@@ -7,7 +7,7 @@ from aggregator.digest import render
 from aggregator.model import HEADLINE, Attribution
 from aggregator.python_api.mcp_server import AssistantTools
 from aggregator.python_api.news import NewsIndex
-from aggregator.search.analytics.hot_clusters import load_cluster
+from aggregator.search.analytics.cluster_loading import load_cluster
 from aggregator.search.sites import find_outlet_names, load_outlets, store_site_names
 from aggregator.web.context import AppContext
 from tests.support.durations import HOUR

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
-from aggregator.digest.job import NotSent
+from aggregator.digest.daily.job import NotSent
 from aggregator.digest.service import DigestService
 from aggregator.index import Index, open_index
 from aggregator.operations.jobs import maintenance
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.checks import preview
-from aggregator.watch.chosen_people import list_chosen
+from aggregator.watch.query.chosen_people import list_chosen
 from aggregator.watch.skipping import skip_news
 from tests.support.backends import temporary_index
 from tests.support.digest_series import for_watch

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import pytest
 
 from aggregator.model import Revision, Story
-from aggregator.watch.event_loader import SkippedNews
+from aggregator.watch.alerts.event_loader import SkippedNews
 from tests.support.durations import DAY, HOUR
 from tests.support.watches import make_outlet_story
 

@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 from aggregator.model import Story, to_dict
+from aggregator.watch.alerts.redaction import redact_alerts
+from aggregator.watch.alerts.rendering import render_bulletin, render_feed
 from aggregator.watch.bulletin import Alert, Bulletin, Delivery, OutgoingBulletin
-from aggregator.watch.redaction import redact_alerts
-from aggregator.watch.rendering import render_bulletin, render_feed
 from aggregator.watch.state import load_bulletins
 from tests.support.digests import move_evidence_down, with_evidence
 from tests.support.durations import DAY, HOUR, MINUTE

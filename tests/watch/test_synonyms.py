@@ -5,7 +5,7 @@ import pytest
 from aggregator.people import load
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.digest_series import list_watch_digests
-from aggregator.watch.reports import compose_report
+from aggregator.watch.report.sending import compose_report
 from tests.support.durations import DAY, HOUR
 from tests.support.newsroom import NOON
 from tests.support.synonyms import use_synonyms

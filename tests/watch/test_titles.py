@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.watch import WatchQueryParser, get_watch, pause_watch, update_watch
 from aggregator.watch.checks import preview
-from aggregator.watch.query_warnings import query_warnings
+from aggregator.watch.query.warnings import query_warnings
 from aggregator.watch.store import WATCH_KIND
 from tests.support.durations import DAY, HOUR
 from tests.support.happenings import tag_and_label

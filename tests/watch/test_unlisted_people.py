@@ -4,8 +4,8 @@ import pytest
 
 from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.model import Role, Story, UnlinkedName
-from aggregator.watch.scope import WatchScope
-from aggregator.watch.urgency import RatedStory, choose_urgent
+from aggregator.watch.alerts.urgency import RatedStory, choose_urgent
+from aggregator.watch.query.scope import WatchScope
 from tests.support.durations import DAY, MINUTE
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import NOON, ODALYS, PEOPLE

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.model import Evidence, EvidenceLabel, Story
-from aggregator.watch.grave_news import UrgencyJudge
+from aggregator.watch.alerts.grave_news import UrgencyJudge
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import ODALYS
 from tests.support.watches import make_outlet_story

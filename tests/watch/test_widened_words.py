@@ -16,7 +16,7 @@ def test_a_recent_story_with_a_synonym_comes_once_and_none_comes_again(subscribe
     subscriber.watch(query="divorce OR ferry")
     subscriber.index.put([replace(make_outlet_story(site), title=title) for site, title in titles.items()])
     with monkeypatch.context() as without_synonyms:
-        without_synonyms.setattr("aggregator.search.interpreting.find_topic", lambda *_: None)
+        without_synonyms.setattr("aggregator.search.interpretation.interpreting.find_topic", lambda *_: None)
         subscriber.check(NOON + HOUR)
     assert [*sent for sent in subscriber.titles()] == [titles["quay"]]
     for hours in (2, 3):

@@ -14,7 +14,7 @@ from aggregator.index.takedowns import Takedown
 from aggregator.model import Correction
 from aggregator.operations.takedown.forget import take_down
 from aggregator.web.requests.dependencies import CurrentContext
-from aggregator.web.views.person_news import find_main_stories
+from aggregator.web.views.people.person_news import find_main_stories
 from tests.support.newsroom import NOON, ODALYS, make_full_story
 from tests.support.stories import make_story, unique_body
 from tests.support.web import NOW, add_stories, get_json, make_app, make_client

@@ -39,7 +39,7 @@ def test_the_link_to_an_outlet_with_very_many_sites_can_be_opened(
 ) -> None:
     add_stories(index, [make_full_story(site="quay0")])
     sites = [f"quay{number}" for number in range(MAX_VALUES + 1)]
-    monkeypatch.setattr("aggregator.web.views.outlets._sites_by_name", lambda context: {"quay": sites})
+    monkeypatch.setattr("aggregator.web.views.searches.outlets._sites_by_name", lambda context: {"quay": sites})
     client = make_client(make_app(index))
     page = html.fromstring(client.get("/search?q=quay bakery").text)
     (link,) = page.cssselect("a[href*='site=quay1']")

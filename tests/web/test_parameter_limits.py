@@ -9,7 +9,7 @@ from starlette.testclient import TestClient
 from aggregator.index.query.parser import MAX_QUERY_CHARS
 from aggregator.web.manage.watch_edits import read_original
 from aggregator.web.requests.forms import SubmittedForm
-from aggregator.web.views.languages import MAX_HEADER_CHARS, accepted_languages
+from aggregator.web.views.events.languages import MAX_HEADER_CHARS, accepted_languages
 from tests.support.web import get_json
 
 Schema = Mapping[str, Any]

@@ -9,7 +9,7 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.config import Config
 from aggregator.index import Search, open_configured_index
 from aggregator.index.query.nodes import all_of
-from aggregator.search.lookup import build_filters
+from aggregator.search.names.lookup import build_filters
 
 MINUS = "\N{MINUS SIGN}"  # the query parser accepts it for a hyphen, and the option parser ignores it
 _TERM = re.compile(r'-[\w"(].+|-[^\x00-\x7f]', re.DOTALL)

@@ -6,7 +6,7 @@ import typer
 
 from aggregator.cli.terminal import progress
 from aggregator.cli.terminal.output import print_lines, print_message
-from aggregator.digest.excerpt import excerpt
+from aggregator.digest.contents.excerpt import excerpt
 from aggregator.operations.sites.check import SiteCheck
 from aggregator.pipeline.stats.site_summary import format_state
 from aggregator.utils.printable import sanitize

@@ -21,7 +21,7 @@ from aggregator.cli.terminal.output import print_lines, print_message, spinner, 
 from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
 from aggregator.model import Cluster, to_dict
-from aggregator.search.analytics.hot_clusters import load_cluster, regroup
+from aggregator.search.analytics.cluster_loading import load_cluster, regroup
 from aggregator.search.event_lists import ChosenEvents, list_events, looks_back
 from aggregator.search.ranking.caveat_reading import read_caveats_by_id
 from aggregator.search.ranking.caveats import Caveats

@@ -10,7 +10,7 @@ from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
 from aggregator.model import Story
-from aggregator.pipeline.exports import read_result
+from aggregator.pipeline.exporting.exports import read_result
 from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.reading.files import PageInput
 

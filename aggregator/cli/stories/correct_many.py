@@ -13,7 +13,7 @@ from aggregator.index.query.nodes import Exact, all_leaves, wanted_values
 from aggregator.model import Story
 from aggregator.operations.corrections.bulk_plans import BulkAction, BulkPlan, PlannedStory, plan_bulk_correction
 from aggregator.operations.corrections.corrector import Corrector
-from aggregator.search.selecting import parse_selection
+from aggregator.search.interpretation.selecting import parse_selection
 from aggregator.utils.counts import pluralize
 from aggregator.utils.printable import sanitize
 lazy from aggregator.operations.sites.excluded_stories import find_excluded_stories  # imports Scrapy

@@ -13,13 +13,13 @@ from aggregator.cli.terminal.output import print_lines, print_message, write_std
 from aggregator.index import Hit, Index, Search
 from aggregator.index.query.nodes import Between, Everything, Words
 from aggregator.index.query.periods import find_period
-from aggregator.pipeline import exports
+from aggregator.pipeline.exporting import exports
 from aggregator.search import SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
 from aggregator.search.context import SearchContext
-from aggregator.search.explanations import Reasons, explain_scores
-from aggregator.search.lookup import NEAREST, build_describer
-from aggregator.search.offers import offer_names
+from aggregator.search.hits.explanations import Reasons, explain_scores
+from aggregator.search.interpretation.offers import offer_names
+from aggregator.search.names.lookup import NEAREST, build_describer
 from aggregator.search.ranking.caveat_reading import read_caveats
 from aggregator.search.ranking.caveats import Caveats
 from aggregator.search.sites import find_outlet_names

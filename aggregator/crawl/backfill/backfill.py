@@ -26,7 +26,7 @@ from aggregator.errors import ArchiveFull, IndexUnavailable, describe_error
 from aggregator.fetch.reason_groups import REDIRECT_LOOP
 from aggregator.fetch.reasons import may_pass
 from aggregator.model import PageRecord
-from aggregator.pipeline.item import Item
+from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.backfill_report import BackfillReport
 

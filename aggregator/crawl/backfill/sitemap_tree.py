@@ -14,8 +14,8 @@ from aggregator.crawl.backfill.tally import find_date
 from aggregator.crawl.discovery.links import Link
 from aggregator.crawl.discovery.site import Source
 from aggregator.crawl.discovery.sitemaps import may_list_stories
-from aggregator.pipeline.backfill_pages import find_outcome
 from aggregator.pipeline.stats.backfill_report import BackfillReport
+from aggregator.pipeline.writing.backfill_pages import find_outcome
 
 BATCH_SIZE = 200  # links that are looked up at once
 SAMPLE_SIZE = 2  # pages that are fetched from each end of an undated sitemap, to find its newer end

@@ -9,8 +9,8 @@ from aggregator.fetch.reason_groups import LINK_FAULTS
 from aggregator.fetch.reasons import may_pass
 from aggregator.index import Index
 from aggregator.model import PageRecord
-from aggregator.pipeline.backfill_pages import CUT, find_outcome
 from aggregator.pipeline.stats.backfill_report import BackfillReport
+from aggregator.pipeline.writing.backfill_pages import CUT, find_outcome
 
 DEAD_LINK = "not found"  # although the status is 200
 FINAL_FAILURES = LINK_FAULTS | {DEAD_LINK, "off site", CUT}  # with those that only the response shows

@@ -9,7 +9,7 @@ from aggregator.crawl.discovery.full_lists import FullList
 from aggregator.crawl.discovery.listings import ListingLinks
 from aggregator.crawl.discovery.recorder import LinkCounts
 from aggregator.crawl.discovery.visit import SourceVisit
-from aggregator.pipeline.script_pages import needs_javascript
+from aggregator.pipeline.extraction.script_pages import needs_javascript
 from aggregator.utils.urls import canonical
 
 

@@ -13,9 +13,9 @@ from aggregator.crawl.pages.excluded_pages import ExcludedPages, is_excluded
 from aggregator.crawl.pages.refetching import find_pages_to_refetch, find_recent_pages
 from aggregator.fetch.reason_groups import LONG_DELAY
 from aggregator.model import PageRecord
-from aggregator.pipeline import recheck
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.counts import CrawlCounts
+from aggregator.pipeline.writing import recheck
 
 
 class DuePages:

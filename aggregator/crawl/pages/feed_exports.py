@@ -8,8 +8,8 @@ from typing import Any, Final, TextIO
 
 from scrapy.exporters import CsvItemExporter, XmlItemExporter
 
-from aggregator.pipeline.exports import story_to_cells, story_to_dict
-from aggregator.pipeline.item import Item
+from aggregator.pipeline.exporting.exports import story_to_cells, story_to_dict
+from aggregator.pipeline.items.item import Item
 from aggregator.utils.spreadsheet import escape_formula, format_csv_row
 
 _INVALID_IN_XML = re.compile(r"[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")

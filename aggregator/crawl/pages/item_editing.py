@@ -9,7 +9,7 @@ from scrapy import Request
 from scrapy.http import HtmlResponse
 
 from aggregator.model import Page
-from aggregator.pipeline.item import Item, ItemState
+from aggregator.pipeline.items.item import Item, ItemState
 
 ItemEditor = Callable[[Item, HtmlResponse], object]
 

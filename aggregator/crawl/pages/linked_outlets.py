@@ -11,7 +11,7 @@ from aggregator.errors import BLOCKED_STATUSES
 from aggregator.fetch.failures import Offline, RobotsForbidden
 from aggregator.model import Page, PageRecord
 from aggregator.pipeline import error_pages
-from aggregator.pipeline.foreign_pages import SiteFinder
+from aggregator.pipeline.archive.foreign_pages import SiteFinder
 from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.utils.urls import story_id
 

@@ -21,9 +21,9 @@ from aggregator.fetch.failures import Stopped
 from aggregator.index.pagelog import story_at
 from aggregator.index.takedowns import normalise_url
 from aggregator.model import Page, PageRecord, Rejection
-from aggregator.pipeline import recheck
-from aggregator.pipeline.archived_pages import find_story_page
+from aggregator.pipeline.archive.archived_pages import find_story_page
 from aggregator.pipeline.run import Run
+from aggregator.pipeline.writing import recheck
 from aggregator.utils.page_numbers import find_page_number
 from aggregator.utils.urls import canonical
 

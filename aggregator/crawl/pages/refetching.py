@@ -7,8 +7,8 @@ from datetime import UTC, datetime, timedelta
 
 from aggregator.drops import TakedownRequested
 from aggregator.model import PageRecord
-from aggregator.pipeline.recheck import AGAIN_DAYS
 from aggregator.pipeline.run import Run
+from aggregator.pipeline.writing.recheck import AGAIN_DAYS
 from aggregator.utils.counts import pluralize
 
 log = logging.getLogger(__name__)

@@ -16,7 +16,7 @@ from aggregator.fetch.reasons import SUCCESS, failure_reason
 from aggregator.fetch.transfer.challenge import CHALLENGE_FLAG
 from aggregator.model import Page
 from aggregator.pipeline.archive.saved_check import Recording
-from aggregator.pipeline.scrapy_settings import scrapy_settings
+from aggregator.pipeline.components.scrapy_settings import scrapy_settings
 
 RECORDER_ORDER = 1000  # after all other downloader middlewares
 

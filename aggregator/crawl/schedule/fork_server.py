@@ -37,7 +37,7 @@ from aggregator.crawl.schedule.job import SCHEDULER_VARIABLE
 from aggregator.errors import AggregatorError
 from aggregator.people.gazetteer.loading import file_signature
 from aggregator.people.tagger import tagger
-from aggregator.pipeline.reuse import code_signature
+from aggregator.pipeline.extraction.reuse import code_signature
 from aggregator.pipeline.workers.pool import fork_workers
 from aggregator.pipeline.workers.warm_up import warm_up, warm_up_rare_cases
 from aggregator.utils.imports import fast_imports
@@ -47,15 +47,15 @@ PRELOADED = (  # what a job would spend most time importing; none of them instal
     "aggregator.cli.crawling.crawl",
     "aggregator.cli.services.job",
     "aggregator.clusters.dedupe.clusterer",
-    "aggregator.digest.job",
+    "aggregator.digest.daily.job",
     "aggregator.fetch.addon",
     "aggregator.fetch.robots",
     "aggregator.fetch.transfer.handler",
     "aggregator.index.embedded.index",
     "aggregator.operations.takedown.forget",
     "aggregator.item_processor",
-    "aggregator.pipeline.read_stages",
-    "aggregator.search.analytics.hot_clusters",
+    "aggregator.pipeline.extraction.read_stages",
+    "aggregator.search.analytics.cluster_loading",
     "aggregator.spiders.base",
     "aggregator.crawl.pages.paged_stories",
     "aggregator.stage",

@@ -16,7 +16,7 @@ from aggregator.errors import BadInput
 from aggregator.fetch.download import DEFAULT_RETRIES, FileDownload, RetryPolicy
 from aggregator.model import Page
 from aggregator.pipeline.archive.foreign import DamagedArchive, ForeignReader, ScanCounts
-from aggregator.pipeline.foreign_pages import SiteFinder, decode_body
+from aggregator.pipeline.archive.foreign_pages import SiteFinder, decode_body
 from aggregator.pipeline.reprocess.replay import CONCURRENT_PAGES, Replay
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.counts import CrawlCounts

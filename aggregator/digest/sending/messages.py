@@ -13,8 +13,8 @@ from aggregator.channels.message import PICTURE
 from aggregator.config.settings import ENGLISH
 from aggregator.config.translation import use_language
 from aggregator.digest import Edition, render
-from aggregator.digest.clip_parts import list_shorter
-from aggregator.digest.render import format_period, render_subject
+from aggregator.digest.layout.clip_parts import list_shorter
+from aggregator.digest.rendering.render import format_period, render_subject
 from aggregator.digest.sending.chat import list_chat_items
 
 

@@ -9,7 +9,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from aggregator.digest import edits, memory
+from aggregator.digest import memory
+from aggregator.digest.editing import edits
 from aggregator.digest.sending.log import DigestLog
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import IndexUnavailable

@@ -3,7 +3,7 @@
 import logging
 from datetime import date, timedelta
 
-from aggregator.digest.day_ranges import MAX_DAYS
+from aggregator.digest.sending.day_ranges import MAX_DAYS
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import BadInput
 

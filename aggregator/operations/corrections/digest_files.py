@@ -7,18 +7,18 @@ from pathlib import Path
 
 from aggregator.clusters.dedupe.originals import read_in_chunks
 from aggregator.config import Config
-from aggregator.digest.corrections import correct_edition
-from aggregator.digest.edited_copies import save_edited_copy
-from aggregator.digest.file_sources import FileSource, text_checksum
-from aggregator.digest.files import find_linked_urls, read_file, render_file
+from aggregator.digest.editing.corrections import correct_edition
+from aggregator.digest.files.edited_copies import save_edited_copy
+from aggregator.digest.files.folder import find_linked_urls, read_file, render_file
+from aggregator.digest.files.sources import FileSource, text_checksum
+from aggregator.digest.files.tracing import DigestFolder, TracedFile
 from aggregator.digest.selection import EVERYTHING
 from aggregator.digest.takedowns import apply_takedowns
-from aggregator.digest.tracing import DigestFolder, TracedFile
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
 from aggregator.index.query.nodes import Node
 from aggregator.index.takedowns import normalise_url
-from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.query.parsing import WatchQueryParser
 from aggregator.watch.store import list_watches
 
 log = logging.getLogger(__name__)

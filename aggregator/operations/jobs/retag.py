@@ -26,7 +26,7 @@ from aggregator.pipeline.reprocess.false_promotions import free_false_promotions
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
 from aggregator.revisions.merge import restore_summary
-from aggregator.watch.muting import WatchBusy, mute_checked_stories, mute_events, mute_new_matches, mute_stories
+from aggregator.watch.alerts.muting import WatchBusy, mute_checked_stories, mute_events, mute_new_matches, mute_stories
 
 log = logging.getLogger(__name__)
 WAIT_S = 1.0  # the pause between attempts while the full-text index is being rebuilt or a watch is being checked

@@ -7,7 +7,7 @@ from typing import Any
 
 from aggregator.drops import Drop
 from aggregator.model import Page, Story
-from aggregator.pipeline.exports import EXPORT_FIELDS, story_to_dict
+from aggregator.pipeline.exporting.exports import EXPORT_FIELDS, story_to_dict
 from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
 
 IMPLIED_FIELDS = frozenset({"published_source", "published_precision"})  # by a selector for `published`

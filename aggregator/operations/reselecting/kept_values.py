@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from aggregator.index.base import Index
 from aggregator.model import Page, Story
-from aggregator.pipeline.item import Item
+from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.posts.same_post import has_fetch
 from aggregator.revisions.merge import with_date_of
 

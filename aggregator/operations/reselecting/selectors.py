@@ -7,10 +7,10 @@ from typing import Any
 
 from aggregator.crawl.pages.item_editing import ItemEditor, run_item_editor
 from aggregator.model import Page
-from aggregator.pipeline.item import Item
-from aggregator.pipeline.raw_values import is_empty
+from aggregator.pipeline.items.item import Item
+from aggregator.pipeline.items.raw_values import is_empty
+from aggregator.pipeline.items.story_edits import EDITABLE_FIELDS
 from aggregator.pipeline.spider_values.collecting import collect_values
-from aggregator.pipeline.story_edits import EDITABLE_FIELDS
 
 IDENTIFYING_FIELDS = ("url", "site")  # with other values for these, a replay might store a second story
 

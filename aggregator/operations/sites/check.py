@@ -25,9 +25,9 @@ from aggregator.fetch.reasons import failure_reason
 from aggregator.model import Page, Story
 from aggregator.operations.sites.sources import extract_links
 from aggregator.pipeline.archive.saved_check import Recording
-from aggregator.pipeline.item import Item
-from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.pipeline.script_pages import needs_javascript
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.script_pages import needs_javascript
+from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.stats.site_status import SiteState, site_state

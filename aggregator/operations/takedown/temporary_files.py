@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from aggregator.digest.files import find_linked_urls
+from aggregator.digest.files.folder import find_linked_urls
 from aggregator.digest.redaction import StoryFilter
 from aggregator.utils.part_files import delete_abandoned_parts, is_own_part_file
 

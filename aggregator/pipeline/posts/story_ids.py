@@ -15,7 +15,7 @@ from cachetools import FIFOCache
 from aggregator.drops import SoftError
 from aggregator.index import Index
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, SPIDER, Headline, PageRecord, Story
-from aggregator.pipeline.item import Item
+from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.posts import same_post
 from aggregator.pipeline.posts.false_merges import split_false_merge
 from aggregator.pipeline.posts.moves import MoveTracker

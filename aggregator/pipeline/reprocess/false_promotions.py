@@ -13,8 +13,8 @@ from aggregator.config import Config
 from aggregator.happenings.promotions import find_labelled_kind
 from aggregator.index import Index
 from aggregator.model import HEADLINE, Story
-from aggregator.pipeline.archived_pages import find_story_page
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.archive.archived_pages import find_story_page
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.revisions.borrowed_sections import borrow_section, is_section_borrowed
 from aggregator.revisions.corrections import keeping_corrections

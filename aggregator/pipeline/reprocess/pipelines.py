@@ -14,12 +14,12 @@ from scrapy.utils.misc import build_from_crawler, load_object
 from aggregator.config import project
 from aggregator.errors import BadSetting
 from aggregator.pipeline.blame import find_blamed_pipeline
-from aggregator.pipeline.item import Item
-from aggregator.pipeline.item_adapter import register_item_adapter
-from aggregator.pipeline.processor import ItemProcessor
+from aggregator.pipeline.components.processor import ItemProcessor
+from aggregator.pipeline.components.scrapy_settings import scrapy_settings
+from aggregator.pipeline.components.stage import BaseStage
+from aggregator.pipeline.items.item import Item
+from aggregator.pipeline.items.item_adapter import register_item_adapter
 from aggregator.pipeline.run import Run
-from aggregator.pipeline.scrapy_settings import scrapy_settings
-from aggregator.pipeline.stage import BaseStage
 
 register_item_adapter()  # for the pipelines of a replay
 

@@ -6,8 +6,8 @@ from typing import Any
 
 from aggregator.custom_fields import with_custom
 from aggregator.model import Story
-from aggregator.pipeline.raw_values import RAW
-from aggregator.pipeline.story_edits import edit_story
+from aggregator.pipeline.items.raw_values import RAW
+from aggregator.pipeline.items.story_edits import edit_story
 from aggregator.reading.extract import text_hash
 from aggregator.reading.language import choose_language
 

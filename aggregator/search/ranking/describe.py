@@ -10,8 +10,6 @@ from aggregator.attribution.outlets import load as load_outlets
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Cluster, Story, TaggedPerson
 from aggregator.people.whose_news import whose_news
-from aggregator.search.coverage.citations import latest_denial
-from aggregator.search.coverage.denials import denies
 from aggregator.search.ranking.developments import find_development, follow_outlet
 from aggregator.search.ranking.headline import best_title, clarity, is_teaser, opens_with_question
 from aggregator.search.ranking.member import Member
@@ -19,6 +17,8 @@ from aggregator.search.ranking.reversals import takes_back
 from aggregator.search.ranking.short_headlines import find_short_major_news
 from aggregator.search.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.search.ranking.wording import has_wording
+from aggregator.search.sourcing.citations import latest_denial
+from aggregator.search.sourcing.denials import denies
 
 MIN_HAPPENING_SHARE = 1 / 3  # of an event's stories
 MAX_PEOPLE = 20

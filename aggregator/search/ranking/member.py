@@ -7,9 +7,9 @@ from typing import Self
 from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Attribution, Citation, Evidence, Mention, Profile, Story, TaggedPerson, UnlinkedName
-from aggregator.search.coverage.citations import cite
 from aggregator.search.ranking.weight import MAJOR_HAPPENINGS, is_major_news
 from aggregator.search.ranking.wording import MAX_CHARS
+from aggregator.search.sourcing.citations import cite
 
 
 @dataclass(frozen=True, slots=True)

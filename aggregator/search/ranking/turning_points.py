@@ -10,10 +10,10 @@ from typing import Self
 from aggregator.clusters.words import stems
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story, ThreadEvent
-from aggregator.search.coverage.citations import denial_of
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.headline import clarity
 from aggregator.search.ranking.weight import news_weight
+from aggregator.search.sourcing.citations import denial_of
 
 MIN_TURNING_POINTS, MAX_TURNING_POINTS = 5, 10
 EVENTS_PER_TURNING_POINT = 3

@@ -8,8 +8,8 @@ from aggregator.index.query.field_gaps import close_time_gaps
 from aggregator.index.query.fields import Lookup
 from aggregator.index.query.nodes import Between, Node, all_of, conditions
 from aggregator.index.query.periods import find_period
-from aggregator.search.parsing import parse_words
-from aggregator.search.times import split_time
+from aggregator.search.interpretation.parsing import parse_words
+from aggregator.search.words.times import split_time
 from aggregator.utils.days import Clock
 from aggregator.watch.report.compared_periods import MAX_PERIOD
 

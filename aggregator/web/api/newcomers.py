@@ -8,7 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.web.api.responses import EXAMPLES, documented
 from aggregator.web.requests.dependencies import CurrentContext, CurrentReloader, ReviewKey
-from aggregator.web.views.newcomers import NewcomerSummary, ReviewResult, find_newcomers, record_review
+from aggregator.web.views.review.newcomers import NewcomerSummary, ReviewResult, find_newcomers, record_review
 
 router = APIRouter(prefix="/newcomers", tags=["newcomers"])
 MAX_NEWCOMERS = 100

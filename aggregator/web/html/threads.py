@@ -9,8 +9,9 @@ from aggregator.web.readers import CurrentReader
 from aggregator.web.requests.dependencies import CurrentContext, ThreadId
 from aggregator.web.requests.forms import Form, OptionalSession, ReviewSession
 from aggregator.web.requests.parameters import SearchParams
-from aggregator.web.views import followed, threads
-from aggregator.web.views.hidden_outlets import OutletFilter
+from aggregator.web.views import followed
+from aggregator.web.views.events import threads
+from aggregator.web.views.events.hidden_outlets import OutletFilter
 
 router = APIRouter(include_in_schema=False, default_response_class=HTMLResponse)
 

@@ -8,8 +8,8 @@ from aggregator.web.context import AppContext
 from aggregator.web.html.rendering import render_page
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests.parameters import FilterParams
-from aggregator.web.views.person_page import list_years
-from aggregator.web.views.person_period import load_person_period
+from aggregator.web.views.people.person_page import list_years
+from aggregator.web.views.people.person_period import load_person_period
 
 
 def timeline_page(

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from aggregator.search.coverage import Coverage
+from aggregator.search.sourcing import Coverage
 
 
 @dataclass(frozen=True, slots=True)

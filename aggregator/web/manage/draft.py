@@ -9,10 +9,10 @@ from aggregator.attribution.outlet_names import outlet_name
 from aggregator.channels import Channel
 from aggregator.channels.subscriptions import has_unsubscribed
 from aggregator.digest import CreditedQuote, Edition, ItemUpdate, LaterHeadline, StoryLink
+from aggregator.digest.building.sections import display_title
 from aggregator.digest.drafts import find_missed_days, open_days
-from aggregator.digest.editing import event_stories
-from aggregator.digest.edits import DigestEdits, list_dropped_stories, load_edits
-from aggregator.digest.sections import display_title
+from aggregator.digest.editing.applying import event_stories
+from aggregator.digest.editing.edits import DigestEdits, list_dropped_stories, load_edits
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.web.context import AppContext

@@ -6,7 +6,7 @@ from datetime import date
 from aggregator.channels import Channel
 from aggregator.channels.consent import get_answer, may_ask_again
 from aggregator.channels.subscriptions import has_unsubscribed
-from aggregator.digest.render import format_day
+from aggregator.digest.rendering.render import format_day
 from aggregator.digest.sending.log import DigestLog
 from aggregator.digest.sending.recipients import DigestRecipient, digest_channels, load_recipients
 from aggregator.web.context import AppContext

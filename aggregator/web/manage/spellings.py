@@ -13,7 +13,7 @@ from aggregator.web.manage.corrections import redirect_to_result, render_form, s
 from aggregator.web.requests.dependencies import CurrentContext, CurrentReloader, Slug
 from aggregator.web.requests.forms import Form, ReviewSession, SubmittedForm
 from aggregator.web.requests.problem import Conflict
-from aggregator.web.views.newcomers import write_change
+from aggregator.web.views.review.newcomers import write_change
 
 router = APIRouter()
 MAX_READ_STORIES = 1_000  # tagging them takes a few seconds

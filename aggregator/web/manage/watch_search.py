@@ -11,8 +11,8 @@ from aggregator.model import Person
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.rosters import parse_reference
 from aggregator.people.spelling.fold import key
-from aggregator.search.lookup import NEAREST, find_name
-from aggregator.search.namesakes import offer_id
+from aggregator.search.names.lookup import NEAREST, find_name
+from aggregator.search.names.namesakes import offer_id
 
 MAX_SHOWN_CHOICES = 5
 _TERM = r'(about|celebrity):(?:"([^"]+)"|([\w.\'-]+))'

@@ -15,8 +15,8 @@ from aggregator.index import Index
 from aggregator.index.query.nodes import Between, Node, Not, all_of, any_of, match_ids
 from aggregator.index.query.visibility import NOT_HISTORY
 from aggregator.revisions.merge import MAX_DATE_ERROR
-from aggregator.watch.detection import MAX_AGE, MAX_BACKLOG_AGE
-from aggregator.watch.event_loader import EventLoader
+from aggregator.watch.alerts.detection import MAX_AGE, MAX_BACKLOG_AGE
+from aggregator.watch.alerts.event_loader import EventLoader
 from aggregator.web.context import AppContext
 
 ARRIVALS_TTL_S = 60

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
-from aggregator.digest.excerpt import MAX_CHARS, MAX_SHARE
+from aggregator.digest.contents.excerpt import MAX_CHARS, MAX_SHARE
 from aggregator.revisions.worddiff import DiffSegment, diff
 from aggregator.utils.printable import sanitize
 from aggregator.utils.sentences import split_sentences

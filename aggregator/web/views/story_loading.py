@@ -12,7 +12,7 @@ from aggregator.index.query.keywords import FACET_HEADINGS
 from aggregator.index.query.nodes import Exact, Node, Or, wanted_values
 from aggregator.model import Story
 from aggregator.search import SearchRequest, SearchResult
-from aggregator.search.untagged import UntaggedHeadlines
+from aggregator.search.names.untagged import UntaggedHeadlines
 from aggregator.utils.languages import native_name
 from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import ClaimFilter, SearchParams

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.people.spelling.language import detect_language
-from aggregator.pipeline.exports import EXPORT_FIELDS
+from aggregator.pipeline.exporting.exports import EXPORT_FIELDS
 from tests.support.cli import CliRunner
 
 FOREIGN_RECORD = (  # with field names that other programs use

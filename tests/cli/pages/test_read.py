@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.crawl.pages import single_fetch
-from aggregator.pipeline.exports import READ_FIELDS
+from aggregator.pipeline.exporting.exports import READ_FIELDS
 from tests.support.cli import CliRunner
 
 URL = "https://www.quaystreet.example/celebrity/odalys-merrowick-opens-a-bakery"

@@ -11,7 +11,7 @@ from aggregator.channels import Sender
 from aggregator.channels.message import NotDelivered
 from aggregator.crawl.schedule.timing.history import JobHistory
 from aggregator.index import open_index
-from aggregator.watch import report_messages
+from aggregator.watch.report import messages as report_messages
 from tests.support.cli import CliRunner
 from tests.support.durations import DAY
 from tests.support.newsroom import NOON

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.channels import parse_channel
-from aggregator.digest import composing
+from aggregator.digest.building import composing
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.sending.recipients import add_recipients, set_first_day
 from aggregator.index import open_index

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from openpyxl import load_workbook
 
-from aggregator.pipeline.exports import EXPORT_FIELDS
+from aggregator.pipeline.exporting.exports import EXPORT_FIELDS
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.newsroom import NOON, make_full_story

@@ -11,7 +11,7 @@ from aggregator.fetch.failures import Forbidden, RobotsForbidden, SearchForbidde
 from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import Absence, PageRecord, Rejection
-from aggregator.pipeline.recheck import after_failure
+from aggregator.pipeline.writing.recheck import after_failure
 from settings import ITEM_PIPELINES
 from tests.support.articles import make_article_html
 from tests.support.cli import CliRunner

@@ -8,7 +8,7 @@ from aggregator.clusters import profile
 from aggregator.clusters.dedupe import originals
 from aggregator.clusters.duplicates import text_keys
 from aggregator.config import Config
-from aggregator.digest.daily_files import write_html
+from aggregator.digest.daily.daily_files import write_html
 from aggregator.digest.service import DigestService
 from tests.support.backends import put_and_group
 from tests.support.durations import DAY, HOUR

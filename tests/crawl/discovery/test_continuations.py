@@ -9,7 +9,7 @@ from aggregator.config import Config
 from aggregator.crawl.discovery.continuations import Continuation, FirstPage, NoContinuation
 from aggregator.drops import Drop
 from aggregator.model import Page
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from tests.support.paged_story import PATH, TITLE, make_html, make_paragraphs
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from aggregator.crawl.discovery.scope import Scope, common_folders, outlet_host, section_of
 from aggregator.crawl.specs.loading import scan_sites
-from aggregator.pipeline.foreign_pages import SiteFinder
+from aggregator.pipeline.archive.foreign_pages import SiteFinder
 from aggregator.spiders.base import NewsSpider
 from tests.support.fuzzing import fuzz_settings
 

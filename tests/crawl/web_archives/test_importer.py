@@ -14,7 +14,7 @@ from aggregator.fetch.download import DownloadFailed, FileDownload
 from aggregator.index import open_index
 from aggregator.model import Page
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.foreign_pages import SiteFinder
+from aggregator.pipeline.archive.foreign_pages import SiteFinder
 from aggregator.pipeline.stats.history import load_histories
 from aggregator.runs import ProjectRun, replay
 from aggregator.spiders.base import NewsSpider

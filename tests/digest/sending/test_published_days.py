@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.channels import parse_channel
 from aggregator.digest.delivery import send_digest
-from aggregator.digest.edits import update_edits
+from aggregator.digest.editing.edits import update_edits
 from aggregator.digest.sending import published_days
 from aggregator.digest.sending.log import DigestLog
 from tests.support.durations import DAY

@@ -25,8 +25,8 @@ from aggregator.index.query.nodes import (
 from aggregator.index.query.states import removal_term
 from aggregator.index.query.unknown_names import match_unknown_name
 from aggregator.people.gazetteer.notation import slug
-from aggregator.search.scoring import match_person, match_word
-from aggregator.search.topics import find_synonyms
+from aggregator.search.interpretation.scoring import match_person, match_word
+from aggregator.search.words.topics import find_synonyms
 from tests.support.backends import SERVERS, temporary_server_index
 from tests.support.rosters import OUTSIDER, make_artist_story, make_many_names
 

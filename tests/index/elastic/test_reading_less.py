@@ -9,7 +9,7 @@ from aggregator.index.audit_log import LAST_CORRECTION
 from aggregator.index.elastic import point_in_time
 from aggregator.index.elastic.point_in_time import PointInTimePool
 from aggregator.index.query.nodes import Exact
-from aggregator.search.collapsing import EventCollapser
+from aggregator.search.hits.collapsing import EventCollapser
 from aggregator.web.requests.dependencies import CurrentContext, seldom_cached
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.paging import follow_pages

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from aggregator.index.query.field_gaps import close_name_gaps, close_time_gaps
 from aggregator.index.query.fields import Lookup
-from aggregator.search.parsing import parse_with_time, parse_words
+from aggregator.search.interpretation.parsing import parse_with_time, parse_words
 from aggregator.utils.days import Clock
 from tests.support.newsroom import NOON
 

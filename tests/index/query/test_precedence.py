@@ -14,7 +14,7 @@ from aggregator.index.query.fields import Lookup
 from aggregator.index.query.nodes import And, Not, Or, Phrase, Words, all_of, conditions
 from aggregator.index.query.parser import MAX_TERMS, parse
 from aggregator.search import Searcher, SearchRequest
-from aggregator.watch.queries import parse_watch_query
+from aggregator.watch.query.parsing import parse_watch_query
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER, MILO, ZORA, result_ids
 from tests.support.stories import day, make_story, unique_body

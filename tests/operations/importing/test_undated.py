@@ -11,7 +11,7 @@ from aggregator.index import Index
 from aggregator.index.query.nodes import Everything
 from aggregator.model import Story
 from aggregator.operations.importing.importer import import_files, parse_story
-from aggregator.pipeline import exports
+from aggregator.pipeline.exporting import exports
 from tests.support.newsroom import NOON
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")

@@ -19,8 +19,8 @@ from aggregator.pipeline import run as run_module
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.record_format import GZIP_WBITS, parse_pages, serialise_page, with_spider_values
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter
-from aggregator.pipeline.export_changes import find_changes
-from aggregator.pipeline.exports import story_to_dict
+from aggregator.pipeline.exporting.export_changes import find_changes
+from aggregator.pipeline.exporting.exports import story_to_dict
 from aggregator.pipeline.reprocess.site_period import SitePeriod
 from aggregator.revisions.marks import story_marks
 from aggregator.runs import replay

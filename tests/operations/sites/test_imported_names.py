@@ -13,7 +13,7 @@ from aggregator.operations.sites.feed_list import read_feed_list
 from aggregator.operations.sites.spec import generate_spider
 from aggregator.operations.sites.writer import SiteWriter
 from aggregator.people import Gazetteer
-from aggregator.pipeline.outlet_name_writer import OutletNames
+from aggregator.pipeline.writing.outlet_name_writer import OutletNames
 from aggregator.search.sites import find_declared_name, has_only_feed_title, load_site_names, store_site_names
 from aggregator.spiders.base import NewsSpider
 from aggregator.utils.days import Clock

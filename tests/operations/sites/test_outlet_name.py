@@ -8,7 +8,7 @@ from aggregator.crawl.pages.single_fetch import PageUnavailable
 from aggregator.model import Page
 from aggregator.operations.sites.check import SiteCheck
 from aggregator.operations.sites.inspection import _SiteInspector
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.spiders.base import NewsSpider
 from tests.support.pages import make_page
 from tests.support.site_checks import make_check_config

@@ -11,7 +11,7 @@ from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.imports.intake import import_people
 from aggregator.people.gazetteer.journal import Journal
 from aggregator.people.gazetteer.notation import format_alias, slug
-from aggregator.search.lookup import match_listed_name
+from aggregator.search.names.lookup import match_listed_name
 from aggregator.search.ranking.people import headline_describes
 from tests.support.backends import temporary_index
 from tests.support.clients import PEOPLE, SMALL, STAR

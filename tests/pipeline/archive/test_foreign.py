@@ -12,7 +12,7 @@ import pytest
 
 from aggregator.model import Page
 from aggregator.pipeline.archive.foreign import DamagedArchive, ForeignReader
-from aggregator.pipeline.foreign_pages import decode_body
+from aggregator.pipeline.archive.foreign_pages import decode_body
 from tests.support.warc_files import HTML, encode_chunked, make_http_response, make_wacz, make_warc_gz, make_warc_record
 
 BODY = b"<html><p>Zora Quill opened a bakery on Monday, with her sister and a brass band.</p></html>"

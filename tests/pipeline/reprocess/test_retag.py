@@ -15,7 +15,7 @@ from aggregator.model import Story
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add, Merge
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.pipeline.reprocess import retag
 from aggregator.pipeline.reprocess.retag import RetagStats, retag_index
 from tests.support.backends import BACKENDS, temporary_index

@@ -11,8 +11,8 @@ from scrapy.loader import ItemLoader
 
 from aggregator.config import Config
 from aggregator.model import HEADLINE, Headline, Page
-from aggregator.pipeline.fields import apply_edits
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.components.fields import apply_edits
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.stage import Item
 from tests.support.articles import make_article_html

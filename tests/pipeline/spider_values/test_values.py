@@ -14,10 +14,10 @@ from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.model import HEADLINE, Headline, Page, to_json
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.pipeline.items.story_edits import EDITABLE_FIELDS
 from aggregator.pipeline.spider_values.applying import apply_values
 from aggregator.pipeline.spider_values.collecting import collect_values
-from aggregator.pipeline.story_edits import EDITABLE_FIELDS
 from aggregator.stage import Item
 from tests.support.articles import ARTICLE_PARAGRAPHS, make_article_html
 from tests.support.stories import make_story

@@ -10,7 +10,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.drops import Consent, Drop, Listing, NoText, Video
 from aggregator.model import HEADLINE, Headline
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.revisions.marks import story_marks
 from aggregator.revisions.merge import merge_story, retag
 from tests.support.pages import FETCHED, PARAGRAPHS, TITLE, URL, make_article, make_page

@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.drops import Drop
-from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from tests.support.pages import make_page
 from tests.support.site_checks import make_check_config
 

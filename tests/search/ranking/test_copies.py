@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from aggregator.digest.old_news import drop_old_news
+from aggregator.digest.building.old_news import drop_old_news
 from aggregator.index.query.nodes import Everything
 from aggregator.people import Gazetteer
 from aggregator.search.ranking.candidates import estimate_weights

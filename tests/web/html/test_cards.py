@@ -10,7 +10,7 @@ from starlette.testclient import TestClient
 
 from aggregator.index import Hit, Index
 from aggregator.model import Evidence, Story, TaggedPerson
-from aggregator.web.views.cards import MAX_SUMMARY_CANDIDATES, story_cards
+from aggregator.web.views.events.cards import MAX_SUMMARY_CANDIDATES, story_cards
 from aggregator.web.views.schemas import EventSize, HighlightedText
 from aggregator.web.views.serializers import serialize_hit
 from tests.support.newsroom import NOON, ODALYS

@@ -9,7 +9,7 @@ from starlette.testclient import TestClient
 
 from aggregator.index import Index
 from aggregator.model import Evidence, Mention, Story
-from aggregator.web.views.languages import accepted_languages
+from aggregator.web.views.events.languages import accepted_languages
 from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
 from tests.support.stories import make_named_person
 from tests.support.web import NOW, get_page, get_text, list_headlines, list_menu, make_app, make_client

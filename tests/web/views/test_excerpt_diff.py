@@ -2,7 +2,7 @@ from random import Random
 
 import pytest
 
-from aggregator.digest.excerpt import MAX_CHARS
+from aggregator.digest.contents.excerpt import MAX_CHARS
 from aggregator.web.views.excerpt_diff import diff_excerpts
 
 BOAT = "Zora Quill has bought a red and white boat."

@@ -1,0 +1,89 @@
+"""What a digest has of one chosen person, as data. The field names are those of the JSON format."""
+
+from dataclasses import dataclass
+
+from aggregator.digest.chosen import NAME_ONLY, ChosenPerson
+from aggregator.digest.contents.items import Clip, DigestEntry, ItemUpdate
+
+MAX_MENTIONS = 3  # that are printed for somebody without news of their own
+
+
+@dataclass(frozen=True, slots=True)
+class RosterLine:
+    """What a digest has of one of the people whom it was asked for.
+
+    has_stories: its query matches a story of theirs, whether or not it shows one.
+    entries: a story for each of its events that names them, their own news first. The role is "about" for their own
+    news, NAME_ONLY if it may be a namesake's, and otherwise "mention". The excerpt has the words that name them, unless
+    the digest's headline does.
+    since_midnight: the same for the headlines since midnight. updates: what has overtaken the entries.
+    clips: all their own stories, in the order of printing. It is None in a top list, and in a digest that 0.18 stored.
+    overnight: the same since midnight. mentions: all other stories that name them, the best first.
+    max_lines: how many of the clips are printed as a line. The others are counted.
+    known_ids: their stories that the reader at hand has had in an earlier digest. The JSON format leaves this out.
+    """
+
+    person: ChosenPerson
+    has_stories: bool
+    entries: tuple[DigestEntry, ...] = ()
+    since_midnight: tuple[DigestEntry, ...] = ()
+    updates: tuple[ItemUpdate, ...] = ()
+    clips: tuple[Clip, ...] | None = None
+    overnight: tuple[Clip, ...] = ()
+    mentions: tuple[Clip, ...] = ()
+    max_lines: int = 0
+    known_ids: tuple[str, ...] = ()
+
+    @property
+    def all_clips(self) -> tuple[Clip, ...]:
+        return (*(self.clips or ()), *self.overnight, *self.mentions)
+
+    @property
+    def standing_clips(self) -> list[Clip]:
+        """Return their own stories of the digest's days that have not been taken down."""
+        return [clip for clip in self.clips or () if clip.url]
+
+    @property
+    def own_clips(self) -> list[Clip]:
+        """Return `standing_clips`, and then the same since midnight."""
+        return [*self.standing_clips, *(clip for clip in self.overnight if clip.url)]
+
+    @property
+    def sure_mentions(self) -> list[Clip]:
+        """Return the mentions that have their tag, and have not been taken down."""
+        return [clip for clip in self.mentions if clip.url and clip.role != NAME_ONLY]
+
+    @property
+    def unsure_mentions(self) -> list[Clip]:
+        """Return the stories that print their name without their tag. These are listed under no name."""
+        return [clip for clip in self.mentions if clip.url and clip.role == NAME_ONLY]
+
+    @property
+    def shown_mentions(self) -> list[Clip]:
+        """Return the mentions that are printed: the essential ones, and the best if they have no story of their own."""
+        mentions = self.sure_mentions
+        count = 0 if self.standing_clips else min(MAX_MENTIONS, self.max_lines)
+        essential = [clip for clip in mentions if clip.is_essential]
+        others = [clip for clip in mentions if not clip.is_essential]
+        return essential + others[: max(0, count - len(essential))]
+
+    @property
+    def standing_entries(self) -> list[DigestEntry]:
+        """Return the entries whose stories have not been taken down."""
+        return [entry for entry in self.entries if entry.url]
+
+    @property
+    def best_entry(self) -> DigestEntry | None:
+        """Return the first entry with their own news, or else their best mention."""
+        return min(self.standing_entries, key=lambda entry: entry.role != "about", default=None)
+
+    @property
+    def quoted_entries(self) -> list[DigestEntry]:
+        """Return the entries whose excerpts are printed even if their event is somebody else's news too."""
+        best = self.best_entry
+        return [entry for entry in self.standing_entries if entry == best or (entry.excerpt and entry.role == "about")]
+
+    @property
+    def has_item(self) -> bool:
+        entries = self.entries if self.clips is None else self.all_clips
+        return any(entry.url for entry in (*entries, *self.since_midnight))

@@ -1,0 +1,1 @@
+"""Runs READ_STAGES on one page, which is the work of a worker process."""

@@ -1,0 +1,1 @@
+"""Finds out whom the names in a query or a filter mean."""

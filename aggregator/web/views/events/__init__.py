@@ -1,0 +1,1 @@
+"""Loads events and threads, and builds their cards and their pages."""

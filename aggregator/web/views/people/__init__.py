@@ -1,0 +1,1 @@
+"""Builds a celebrity's page and the page of people."""

@@ -1,0 +1,1 @@
+"""What reviewers see and decide: corrections, moved stories and names that the gazetteer lacks."""
