@@ -12,7 +12,7 @@ from aggregator.digest.selection import NEWS, Backlog, DayStories, TopEvents, ga
 from aggregator.digest.service import DigestService
 from aggregator.index import Search
 from aggregator.index.query.nodes import all_of
-from aggregator.search.ranking.events import NOT_WITHDRAWN
+from aggregator.search.event_stories import NOT_WITHDRAWN
 
 
 def compose_live(digests: DigestService, day: date) -> Edition:

@@ -8,7 +8,8 @@ from aggregator.index.query.periods import find_period, is_long
 from aggregator.model import Cluster, Story
 from aggregator.search.analytics.cluster_loading import OVERFETCH_FACTOR, find_largest, rank_by_heat
 from aggregator.search.context import SearchContext
-from aggregator.search.ranking.events import NOT_WITHDRAWN, find_top_event_ids
+from aggregator.search.event_stories import NOT_WITHDRAWN
+from aggregator.search.ranking.events import find_top_event_ids
 from aggregator.search.ranking.past.order import find_top_headlines
 
 EventOrder = Literal["heat", "weight", "top"]

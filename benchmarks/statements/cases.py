@@ -15,9 +15,8 @@ from aggregator.model import Story
 from aggregator.people.describe import describe_identity
 from aggregator.people.facts import is_listed
 from aggregator.search.analytics.trending import DEFAULT_PAST, MIN_SHOWN_STORIES, find_trending
-from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.events import group_by_event
-from aggregator.search.ranking.overtaking import find_overtaking
+from aggregator.search.event_stories import group_by_event
+from aggregator.search.ranking.describe import choose_headline, find_overtaking
 from aggregator.search.sites import load_outlets
 from aggregator.search.sourcing import Coverage, analyse_coverage
 from aggregator.search.sourcing.citations import denial_of

@@ -1,7 +1,7 @@
 import pytest
 
 from aggregator.model import Story
-from aggregator.search.ranking.people import headline_names
+from aggregator.search.headlines.news import headline_names
 from benchmarks.corpus import Corpus
 
 

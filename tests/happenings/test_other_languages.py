@@ -12,7 +12,7 @@ from aggregator.happenings.detect import detect_happenings, detect_in_language
 from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.happenings.patterns import language_pattern, list_languages
 from aggregator.model import Mention, Story
-from aggregator.search.ranking.weight import is_major_news
+from aggregator.search.headlines.news import is_major_news
 from aggregator.utils.wordlists import read_sections
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import ODALYS

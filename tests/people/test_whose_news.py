@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.people.whose_news import whose_news
-from aggregator.search.ranking.past.aftermaths import judge_aftermath
+from aggregator.search.turns.aftermaths import judge_aftermath
 from aggregator.watch.alerts.grave_news import UrgencyJudge
 from tests.support.bands import make_band_story
 

@@ -21,12 +21,12 @@ from aggregator.digest.selection import DayStories, gather, story_time
 from aggregator.index.base import Index
 from aggregator.index.settling import without_held
 from aggregator.model import Story
+from aggregator.search.event_stories import group_by_event
+from aggregator.search.headlines.news import is_major_news
 from aggregator.search.hits.appearances import naming_sentence
-from aggregator.search.ranking.developments import is_denial
-from aggregator.search.ranking.events import group_by_event
 from aggregator.search.ranking.reader import ReaderProfile
-from aggregator.search.ranking.reversals import takes_back
-from aggregator.search.ranking.weight import is_major_news
+from aggregator.search.turns.developments import is_denial
+from aggregator.search.turns.reversals import takes_back
 
 LINES_PER_DAY = 12  # for each person, unless DIGEST_EVENTS was raised
 

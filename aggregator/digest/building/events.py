@@ -31,17 +31,17 @@ from aggregator.index.base import Index
 from aggregator.index.query.nodes import And, Between, Exact, any_of
 from aggregator.index.query.visibility import NOT_HISTORY
 from aggregator.model import Story
+from aggregator.search.headlines.member import Member
 from aggregator.search.ranking.describe import describe, heat, main_thread
-from aggregator.search.ranking.developments import is_denial
 from aggregator.search.ranking.events import RankingCriteria, WeightedEvent, rank_stories
 from aggregator.search.ranking.interest import weigh_by_interest
-from aggregator.search.ranking.member import Member
 from aggregator.search.ranking.people import keep_naming
 from aggregator.search.ranking.reader import DEFAULT_READER, ReaderProfile, main_language, subjects_of
 from aggregator.search.ranking.repeats import drop_repeats
 from aggregator.search.ranking.variety import Slot, line_up
 from aggregator.search.sites import add_stored_publishers, load_outlets
 from aggregator.search.sourcing import Coverage, TimelineEntry, analyse_coverage
+from aggregator.search.turns.developments import is_denial
 
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MIN_WEIGHT = 0.6  # more than one outlet's column or story about nobody, so that a slow day gets a short digest

@@ -7,7 +7,7 @@ from aggregator.digest.contents.edition import Edition
 from aggregator.digest.selection import HISTORY, PROMOTION
 from aggregator.index.base import Index, Search
 from aggregator.index.query.nodes import Between, Node, Not, all_of
-from aggregator.search.ranking.events import NOT_WITHDRAWN
+from aggregator.search.event_stories import NOT_WITHDRAWN
 
 
 def has_history(index: Index, query: Node) -> bool:

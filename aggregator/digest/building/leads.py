@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from aggregator.clusters.words import stems
 from aggregator.happenings.detect import with_english_topics
 from aggregator.model import HEADLINE, Story
+from aggregator.search.headlines.clarity import topic_words
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.developments import MIN_DELAY, is_denial, reverses
-from aggregator.search.ranking.headline import topic_words
+from aggregator.search.turns.developments import MIN_DELAY, is_denial, reverses
 
 
 def choose_lead(stories: Sequence[Story], language: str) -> Story:

@@ -7,14 +7,15 @@ from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted
-from aggregator.search.ranking.developments import PAUSE, find_next_step, is_denial
-from aggregator.search.ranking.doubted_deaths import find_new_doubt
-from aggregator.search.ranking.events import WeightedEvent, group_by_event
-from aggregator.search.ranking.reversals import takes_back
-from aggregator.search.ranking.turns import NewsTurn, find_turn
-from aggregator.search.ranking.undoing import refutes_grave_news
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS, is_major_in_english, is_major_news
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.event_stories import group_by_event
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS, is_major_in_english, is_major_news
+from aggregator.search.headlines.wording import has_wording
+from aggregator.search.ranking.events import WeightedEvent
+from aggregator.search.turns.developments import PAUSE, find_next_step, is_denial
+from aggregator.search.turns.doubted_deaths import find_new_doubt
+from aggregator.search.turns.reversals import takes_back
+from aggregator.search.turns.turns import NewsTurn, find_turn
+from aggregator.search.turns.undoing import refutes_grave_news
 
 # Besides a turn by `find_turn`, these developments bring an event back if no shown story has reported them yet.
 TURNS = MAJOR_HAPPENINGS | {"health", "denied", "reversal", "confirmation"}

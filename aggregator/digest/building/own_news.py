@@ -8,7 +8,8 @@ from aggregator.digest.contents.items import DigestEvent
 from aggregator.digest.contents.quotes import summarise_event
 from aggregator.digest.selection import DayStories
 from aggregator.model import Story
-from aggregator.search.ranking.events import WeightedEvent, group_by_event
+from aggregator.search.event_stories import group_by_event
+from aggregator.search.ranking.events import WeightedEvent
 
 # How close a story is to the chosen people. Less is closer.
 IN_HEADLINE, IN_TEXT, IN_PASSING = range(3)

@@ -11,8 +11,8 @@ from aggregator.attribution.outlet_names import outlet_name
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.spelling.fold import key
-from aggregator.search.ranking.developments import is_denial, is_reversal
-from aggregator.search.ranking.headline import topic_words
+from aggregator.search.headlines.clarity import topic_words
+from aggregator.search.turns.developments import is_denial, is_reversal
 from aggregator.utils.printable import comparison_key
 
 

@@ -10,7 +10,8 @@ from aggregator.digest.contents.items import DigestEntry, Section
 from aggregator.digest.selection import DayStories
 from aggregator.digest.unlisted_people import tag_printed_people
 from aggregator.model import HEADLINE, Story, TaggedPerson
-from aggregator.search.ranking.people import headline_describes, headline_names
+from aggregator.search.headlines.news import headline_names
+from aggregator.search.ranking.people import headline_describes
 from aggregator.search.ranking.summary import choose_summary
 
 StoriesByPerson = Sequence[tuple[str, list[Story]]]  # pairs of a person's id and the stories that name them

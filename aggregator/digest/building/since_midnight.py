@@ -18,13 +18,14 @@ from aggregator.index.query.nodes import Between, all_of
 from aggregator.index.settling import without_held
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
+from aggregator.search.event_stories import count_outlets
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS, is_major_news
 from aggregator.search.ranking.candidates import ReadingBudget
 from aggregator.search.ranking.events import RankingCriteria, WeightedEvent, rank_events
 from aggregator.search.ranking.reader import ReaderProfile, main_language
-from aggregator.search.ranking.turns import NewsTurn
 from aggregator.search.ranking.variety import line_up
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS, count_outlets, is_major_news
 from aggregator.search.sites import add_stored_publishers
+from aggregator.search.turns.turns import NewsTurn
 
 MAX_HEADLINES = 3
 MIN_MAJOR_WEIGHT = 1.0  # for a death, an arrest, a wedding or the like: one outlet, unless it is politics or a column

@@ -12,8 +12,8 @@ from zoneinfo import ZoneInfo
 from aggregator.clusters.words import is_negated
 from aggregator.config.translation import format_day_and_month, gettext, in_quotes, with_colon
 from aggregator.model import Story, is_english_or_unknown
-from aggregator.search.ranking.reversals import negates
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.headlines.wording import has_wording
+from aggregator.search.turns.reversals import negates
 
 
 @dataclass(frozen=True, slots=True)

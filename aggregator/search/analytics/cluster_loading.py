@@ -9,8 +9,8 @@ from aggregator.index.base import Index
 from aggregator.index.query.nodes import Between, Exact, Node
 from aggregator.index.query.visibility import including_hidden
 from aggregator.model import Cluster, Story
+from aggregator.search.headlines.member import Member
 from aggregator.search.ranking.describe import describe
-from aggregator.search.ranking.member import Member
 from aggregator.search.sites import add_publishers, load_outlets, load_site_names
 from aggregator.search.sourcing.citations import choose_citation
 from aggregator.search.sourcing.origin import find_origin

@@ -13,11 +13,11 @@ from aggregator.index.query.periods import find_period
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.people.spelling.fold import key
+from aggregator.search.headlines.news import headline_names
 from aggregator.search.interpretation.plan import Plan
 from aggregator.search.meaning import Interpretation
 from aggregator.search.ranking.current import CURRENT_SCORE, weigh_events
 from aggregator.search.ranking.past.order import asked_people, rank_long_period
-from aggregator.search.ranking.people import headline_names
 from aggregator.search.results import SearchRequest
 
 LAST_DAY = timedelta(days=1)

@@ -13,12 +13,11 @@ from aggregator.index.prefetch import prefetching
 from aggregator.index.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of, match_ids
 from aggregator.model import Story
 from aggregator.revisions.marks import story_marks
+from aggregator.search.event_stories import NOT_WITHDRAWN, group_by_event, in_order, run_searches
 from aggregator.search.ranking.caveats import NO_CAVEATS, Caveats, find_caveats
-from aggregator.search.ranking.death_turns import read_death_turns
-from aggregator.search.ranking.events import NOT_WITHDRAWN, group_by_event
-from aggregator.search.ranking.grave_reversals import find_survivors
-from aggregator.search.ranking.past.aftermaths import AftermathReader, match_outcome_words
-from aggregator.search.ranking.past.reading import in_order, run_searches
+from aggregator.search.turns.aftermaths import AftermathReader, match_outcome_words
+from aggregator.search.turns.death_turns import read_death_turns
+from aggregator.search.turns.grave_reversals import find_survivors
 
 MAX_DENIALS = 100  # the newest that are read for one page of events
 MAX_LATER_STORIES = 60  # the same for later stories, and for those that have the words of an outcome

@@ -13,20 +13,13 @@ from aggregator.index.query import states
 from aggregator.index.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
+from aggregator.search.event_stories import group_by_event
 from aggregator.search.ranking.candidates import ReadingBudget
 from aggregator.search.ranking.describe import choose_headline, latest_account
-from aggregator.search.ranking.events import (
-    Fade,
-    RankingCriteria,
-    WeightedEvent,
-    fade_from,
-    group_by_event,
-    latest_time,
-    no_fade,
-)
-from aggregator.search.ranking.headline import best_title
+from aggregator.search.ranking.events import Fade, RankingCriteria, WeightedEvent, fade_from, latest_time, no_fade
 from aggregator.search.ranking.people import keep_naming
 from aggregator.search.ranking.shortlist import rank_shortlist
+from aggregator.search.ranking.titles import best_title
 from aggregator.search.ranking.variety import vary
 from aggregator.search.ranking.weight import news_weight
 

@@ -10,15 +10,19 @@ from aggregator.attribution.outlets import load as load_outlets
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Cluster, Story, TaggedPerson
 from aggregator.people.whose_news import whose_news
-from aggregator.search.ranking.developments import find_development, follow_outlet
-from aggregator.search.ranking.headline import best_title, clarity, is_teaser, opens_with_question
-from aggregator.search.ranking.member import Member
-from aggregator.search.ranking.reversals import takes_back
+from aggregator.search.headlines.clarity import clarity, is_teaser, opens_with_question
+from aggregator.search.headlines.member import Member
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS
+from aggregator.search.headlines.wording import has_wording
 from aggregator.search.ranking.short_headlines import find_short_major_news
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.ranking.titles import best_title
 from aggregator.search.sourcing.citations import latest_denial
 from aggregator.search.sourcing.denials import denies
+from aggregator.search.turns.developments import find_development, follow_outlet
+from aggregator.search.turns.overtaking import is_next_step, list_decisive
+from aggregator.search.turns.reversals import takes_back
+from aggregator.search.turns.turns import find_turn
+from aggregator.search.turns.undoing import is_same_language
 
 MIN_HAPPENING_SHARE = 1 / 3  # of an event's stories
 MAX_PEOPLE = 20
@@ -29,6 +33,7 @@ LENGTH_BONUS = 0.1  # for each full step in the length of its story
 LENGTH_STEP_CHARS = 1_000
 MAX_LENGTH_STEPS = 3
 FILLER_PENALTY = 0.5  # a review or a roundup, where others have the news
+MAX_STORIES = 60  # the latest of an event
 
 
 def describe(id: str, members: Iterable[Member], now: datetime) -> Cluster:
@@ -93,6 +98,22 @@ def main_thread(threads: Iterable[str | None]) -> str | None:
     """The thread of an event, from that of each of its stories. They differ only while the event is being regrouped."""
     counts = Counter(filter(None, threads))
     return max(counts, key=counts.__getitem__, default=None)
+
+
+def find_overtaking(shown: Story, stories: Sequence[Story], chosen_until: datetime) -> Story | None:
+    """Return the later story that turns the news of *shown* or reports a new major happening, or None.
+
+    stories: those that may be quoted, in order of publication. They are of its event, or turn its death.
+    chosen_until: the headline was chosen among the stories before this time, so only a turn among them counts.
+    """
+    others = [story for story in stories if story.id != shown.id and is_same_language(story, shown)][-MAX_STORIES:]
+    earlier = [story for story in others if story.time <= shown.time]
+    later = [story for story in others if story.time > shown.time]
+    turns = list(filter(None, (find_turn(story, [shown], earlier) for story in later)))
+    unseen = [story for story in later if story.time >= chosen_until]
+    next_steps = [story for story in unseen if is_next_step(story, shown, earlier)]
+    changes = next_steps or list_decisive(turns)
+    return choose_headline(changes) if changes else None
 
 
 def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Member:

@@ -7,10 +7,12 @@ from datetime import datetime, timedelta
 from functools import cached_property
 
 from aggregator.index.base import MAX_BUCKETS, Index, Search, ValueBucket
-from aggregator.index.query.nodes import Between, Exact, Node, Not, all_of, any_of
+from aggregator.index.query.nodes import Between, Exact, Node, all_of, any_of
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.people.whose_news import whose_news
+from aggregator.search.event_stories import NOT_WITHDRAWN, count_outlets, group_by_event
+from aggregator.search.headlines.clarity import topic_words
 from aggregator.search.ranking.candidates import (
     DAY_BUDGET,
     ReadingBudget,
@@ -20,16 +22,14 @@ from aggregator.search.ranking.candidates import (
 )
 from aggregator.search.ranking.describe import choose_headline, main_thread
 from aggregator.search.ranking.formats import find_formats
-from aggregator.search.ranking.headline import topic_words
 from aggregator.search.ranking.reader import DEFAULT_READER, ReaderProfile
-from aggregator.search.ranking.weight import FILLER_FACTOR, NO_SUBJECT_FACTOR, count_outlets, news_weight
+from aggregator.search.ranking.weight import FILLER_FACTOR, NO_SUBJECT_FACTOR, news_weight
 
 NEWS_HALF_LIFE = timedelta(days=2)  # so a whole day of age costs less than having two outlets in place of three
 MIN_EARLIER_SHARE = 0.5  # of the period's stories; with fewer earlier ones, an event still counts as new
 MIN_LEADING_OUTLETS = 3  # for politics to lead a thread that has celebrity news too
 MAX_CHECKED_FOR_EARLIER = 200  # the heaviest events; one that isn't new drops by a few places at most
 MAX_CHECKED_FOR_FORMATS = 24  # the heaviest events
-NOT_WITHDRAWN = Not(any_of((Exact("is", "removed"), Exact("is", "retracted"))))
 
 Fade = Callable[[datetime], float]
 
@@ -183,14 +183,6 @@ def latest_time(index: Index, query: Node, now: datetime) -> datetime | None:
     """That of the newest matching story that was published by now. None if there is none."""
     hits = index.search(Search(all_of(query, Between(None, now)), "newest", 1, headlines_only=True)).hits
     return hits[0].story.time if hits else None
-
-
-def group_by_event(stories: Iterable[Story]) -> dict[str, list[Story]]:
-    """The stories by the id of their event, in their order."""
-    events: dict[str, list[Story]] = {}
-    for story in stories:
-        events.setdefault(story.event_id, []).append(story)
-    return events
 
 
 def politics_discount(event: WeightedEvent, gazetteer: Gazetteer | None) -> float:

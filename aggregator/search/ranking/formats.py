@@ -12,7 +12,7 @@ from aggregator.happenings.news import title_mentions
 from aggregator.index import Index, Search
 from aggregator.index.query.nodes import Between, Exact, Node, Phrase, all_of, any_of
 from aggregator.model import Story
-from aggregator.search.ranking.wording import MAX_CHARS
+from aggregator.search.headlines.wording import MAX_CHARS
 
 LOOKBACK = timedelta(weeks=5)  # long enough for a weekly column
 MIN_DAYS = 4

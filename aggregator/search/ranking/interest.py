@@ -11,10 +11,11 @@ from pathlib import Path
 from aggregator.happenings.news import news_happenings, title_mentions
 from aggregator.model import Story
 from aggregator.people import Gazetteer
+from aggregator.search.event_stories import distinct_reports
+from aggregator.search.headlines.wording import MAX_CHARS, has_wording
 from aggregator.search.ranking.events import WeightedEvent
 from aggregator.search.ranking.reader import ReaderProfile, is_foreign, subjects_of
-from aggregator.search.ranking.weight import distinct_reports, story_value
-from aggregator.search.ranking.wording import MAX_CHARS, has_wording
+from aggregator.search.ranking.weight import story_value
 from aggregator.utils.wordlists import read_list
 
 WEIGHTS_FILE = Path(__file__).parent / "data" / "interest.txt"

@@ -6,11 +6,11 @@ from itertools import islice
 
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
+from aggregator.search.headlines.clarity import is_teaser, topic_words
 from aggregator.search.ranking.describe import choose_headline, main_thread
-from aggregator.search.ranking.developments import is_denial
-from aggregator.search.ranking.headline import is_teaser, topic_words
-from aggregator.search.ranking.reversals import takes_back
 from aggregator.search.ranking.variety import Slot
+from aggregator.search.turns.developments import is_denial
+from aggregator.search.turns.reversals import takes_back
 
 # Two headlines of a thread tell the same news if they name the same person first, and share this many other words and
 # this share of those of the shorter.

@@ -10,6 +10,7 @@ from functools import partial
 from aggregator.index.base import MAX_BUCKETS, Index, ValueBucket
 from aggregator.index.prefetch import prefetching
 from aggregator.index.query.nodes import Node, all_of
+from aggregator.search.event_stories import NOT_WITHDRAWN
 from aggregator.search.ranking.candidates import (
     ReadingBudget,
     count_event_outlets,
@@ -18,14 +19,7 @@ from aggregator.search.ranking.candidates import (
     read_few_stories,
     sort_by_estimate,
 )
-from aggregator.search.ranking.events import (
-    NOT_WITHDRAWN,
-    Fade,
-    RankingCriteria,
-    WeightedEvent,
-    fade_estimates,
-    rank_samples,
-)
+from aggregator.search.ranking.events import Fade, RankingCriteria, WeightedEvent, fade_estimates, rank_samples
 
 FIRST_COUNTED = 60  # events whose outlets are counted before those of all others
 

@@ -10,8 +10,8 @@ from typing import Self
 from aggregator.clusters.words import stems
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story, ThreadEvent
+from aggregator.search.headlines.clarity import clarity
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.headline import clarity
 from aggregator.search.ranking.weight import news_weight
 from aggregator.search.sourcing.citations import denial_of
 

@@ -1,19 +1,18 @@
 """How important an event is as celebrity news, regardless of its age and of who reads it."""
 
 import re
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 
-from aggregator.happenings.detect import headline_language, with_english_topics
-from aggregator.happenings.kinds import HAPPENINGS
-from aggregator.happenings.news import happening_mentions, is_look_back, title_mentions
-from aggregator.happenings.patterns import language_pattern
+from aggregator.happenings.news import is_look_back, title_mentions
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import OTHER_OCCUPATION
 from aggregator.people.matching.names import surname
 from aggregator.people.spelling.fold import key
-from aggregator.search.ranking.headline import clarity
-from aggregator.search.ranking.wording import MAX_CHARS, has_wording
+from aggregator.search.event_stories import distinct_reports
+from aggregator.search.headlines.clarity import clarity
+from aggregator.search.headlines.news import is_major_news
+from aggregator.search.headlines.wording import has_wording
 
 STORY_WEIGHT = 0.1  # of each story, where an outlet counts 1
 MAX_COUNTED_STORIES = 5
@@ -44,7 +43,6 @@ POLITICAL_OCCUPATIONS = frozenset(
     }
 )
 COMMENTING_OCCUPATIONS = POLITICAL_OCCUPATIONS | {"presenter"}
-MAJOR_HAPPENINGS = frozenset(kind for kind, happening in HAPPENINGS.items() if happening.is_major)
 # A word in lower case tells a quotation from the title of a film.
 _QUOTATION_HEADLINE = re.compile(r"‘[^:]{0,150} [a-z]{3}[^:]{0,150}’: |[^:]{1,30}: ‘.{0,200}’$")
 _RELATION = re.compile(r"['’]s? (?:[\w-]+,? ){1,2}")
@@ -64,43 +62,6 @@ def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, pe
     best_by_outlet = {site: value for value, site in values}
     coverage = sum(best_by_outlet.values()) + STORY_WEIGHT * sum(value for value, _ in values[-MAX_COUNTED_STORIES:])
     return coverage * 2 ** max(clarity(story.title) for story in stories)
-
-
-def distinct_reports(stories: Iterable[Story]) -> list[Story]:
-    """One story for each text, however many sites print it: the original, or else one of its copies."""
-    originals_last = sorted(stories, key=lambda story: (not story.duplicate_of, story.id))
-    return list({story.duplicate_of or story.id: story for story in originals_last}.values())
-
-
-def count_outlets(stories: Iterable[Story]) -> int:
-    """The number of outlets that have a report of their own."""
-    return len({story.site for story in distinct_reports(stories)})
-
-
-def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
-    """Whether the news of a headline is a major happening of these people; by default, of those whom it is about.
-
-    A rumour is not. It may also happen to an unknown person whom the story introduces as an actor or the like.
-    """
-    if MAJOR_HAPPENINGS.isdisjoint(story.happenings):
-        return False
-    ids = people or frozenset(story.subject_ids)
-    language = headline_language(story.title, story.language, story.body)
-    is_announced = language == "en" and has_wording(story.title, "announcement")
-    news = (mention for mention in happening_mentions(story) if is_announced or not mention.is_passing)
-    major = [mention for mention in news if mention.kind in MAJOR_HAPPENINGS and not mention.is_rumour]
-    if not ids and language != "en":
-        introduction = f"{story.title[:MAX_CHARS]} {story.body[:MAX_CHARS]}".lower()
-        return bool(major and language_pattern(language, "entertainer").search(introduction))
-    if not ids:
-        introductions = (story.title, story.body) if is_announced else (story.title,)
-        return bool(major) and any(has_wording(text[:MAX_CHARS], "entertainer") for text in introductions)
-    return any(not mention.people.isdisjoint(ids) for mention in major)
-
-
-def is_major_in_english(story: Story, people: Collection[str] = ()) -> bool:
-    """Like `is_major_news`, for choosing among headlines. `with_english_topics` says why they differ."""
-    return is_major_news(with_english_topics(story), people)
 
 
 def is_politician(gazetteer: Gazetteer, person_id: str) -> bool:

@@ -10,11 +10,12 @@ from aggregator.digest.contents.quotes import choose_quote
 from aggregator.index.query.nodes import Between, Exact, Node, all_of
 from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted
+from aggregator.search.headlines.news import headline_names
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.developments import is_denial
-from aggregator.search.ranking.doubted_deaths import list_doubts
-from aggregator.search.ranking.people import headline_names, prefer_naming
+from aggregator.search.ranking.people import prefer_naming
 from aggregator.search.ranking.weight import news_weight
+from aggregator.search.turns.developments import is_denial
+from aggregator.search.turns.doubted_deaths import list_doubts
 from aggregator.watch.alerts.building import (
     MAX_PEOPLE,
     MAX_TEXT_CHARS,

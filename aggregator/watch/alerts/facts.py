@@ -17,14 +17,14 @@ from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
 from aggregator.revisions.gained_pages import only_gains_pages, without_losses
 from aggregator.revisions.merge import all_revisions
-from aggregator.search.ranking.developments import is_reversal, reverses
-from aggregator.search.ranking.first_statements import states_first
-from aggregator.search.ranking.headline import clarity, find_overtaken, is_teaser
-from aggregator.search.ranking.reversals import find_reversals
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.headlines.clarity import clarity, is_teaser
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS
+from aggregator.search.headlines.wording import has_wording
 from aggregator.search.sourcing import Coverage, TimelineEntry
 from aggregator.search.sourcing.citations import group_citations
+from aggregator.search.turns.developments import find_overtaken, is_reversal, reverses
+from aggregator.search.turns.first_statements import states_first
+from aggregator.search.turns.reversals import find_reversals
 from aggregator.watch.alerts.follow_ups import has_new_words
 from aggregator.watch.alerts.rewrites import find_rewrite, news_time
 

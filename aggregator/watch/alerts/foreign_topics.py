@@ -22,8 +22,8 @@ from aggregator.index.query.nodes import (
     wanted_values,
 )
 from aggregator.model import Story
-from aggregator.search.ranking.developments import is_denial
-from aggregator.search.ranking.grave_reversals import reports_survival
+from aggregator.search.turns.developments import is_denial
+from aggregator.search.turns.grave_reversals import reports_survival
 
 
 def choose_candidates(

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from aggregator.model import Story
-from aggregator.search.ranking.reversals import takes_back
-from aggregator.search.ranking.weight import is_major_in_english
+from aggregator.search.headlines.news import is_major_in_english
+from aggregator.search.turns.reversals import takes_back
 from aggregator.watch.bulletin import Alert
 
 

@@ -12,10 +12,10 @@ from itertools import pairwise
 from aggregator.happenings.detect import has_english_headline
 from aggregator.model import Story
 from aggregator.revisions.merge import all_revisions
-from aggregator.search.ranking.grave_reversals import find_survivors
-from aggregator.search.ranking.turns import NewsTurn, classify_turn, find_turn, with_headline
-from aggregator.search.ranking.undoing import GRAVE_HAPPENINGS, refutes_grave_news
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.headlines.wording import has_wording
+from aggregator.search.turns.grave_reversals import find_survivors
+from aggregator.search.turns.turns import NewsTurn, classify_turn, find_turn, with_headline
+from aggregator.search.turns.undoing import GRAVE_HAPPENINGS, refutes_grave_news
 from aggregator.watch.alerts.facts import short_id
 from aggregator.watch.alerts.grave_news import find_grave_news
 from aggregator.watch.alerts.rewrites import find_rewrite

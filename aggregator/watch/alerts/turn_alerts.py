@@ -7,11 +7,11 @@ from datetime import datetime
 from aggregator.digest.contents.items import StoryLink
 from aggregator.index.query.nodes import Between, all_of
 from aggregator.model import Story
-from aggregator.search.ranking.death_turns import scan_death_turns
-from aggregator.search.ranking.doubted_deaths import find_doubt, find_new_doubt
-from aggregator.search.ranking.turns import NewsTurn
-from aggregator.search.ranking.undoing import GRAVE_HAPPENINGS, refutes_grave_news
-from aggregator.search.ranking.weight import is_major_in_english
+from aggregator.search.headlines.news import is_major_in_english
+from aggregator.search.turns.death_turns import scan_death_turns
+from aggregator.search.turns.doubted_deaths import find_doubt, find_new_doubt
+from aggregator.search.turns.turns import NewsTurn
+from aggregator.search.turns.undoing import GRAVE_HAPPENINGS, refutes_grave_news
 from aggregator.watch.alerts.building import build_alert
 from aggregator.watch.alerts.event_loader import AnalysedEvent, EventLoader
 from aggregator.watch.alerts.facts import headline_fact, short_id

@@ -8,8 +8,8 @@ from aggregator.digest.building.leads import choose_lead
 from aggregator.digest.contents.excerpt import excerpt
 from aggregator.model import HEADLINE, TaggedPerson
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.developments import find_next_step
 from aggregator.search.ranking.summary import choose_summary
+from aggregator.search.turns.developments import find_next_step
 from tests.support.stories import make_story
 
 TITLE = "Nova Vale buys a ferry and moves in"

@@ -11,7 +11,7 @@ from aggregator.digest.building.old_news import drop_old_news
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.search.ranking.events import WeightedEvent
-from aggregator.search.ranking.reversals import MAX_EARLIER_TITLES
+from aggregator.search.turns.reversals import MAX_EARLIER_TITLES
 from tests.support.digest_series import compose_day
 from tests.support.digests import UTC_CLOCK, with_evidence
 from tests.support.durations import DAY

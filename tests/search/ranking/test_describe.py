@@ -1,7 +1,7 @@
 """The headline, people and happenings of an event."""
 
+from aggregator.search.headlines.member import Member
 from aggregator.search.ranking.describe import choose_headline, describe, main_happenings
-from aggregator.search.ranking.member import Member
 from tests.support.headlines import make_tagged_story
 from tests.support.stories import day, make_person
 

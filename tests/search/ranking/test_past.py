@@ -4,11 +4,11 @@ import pytest
 
 from aggregator.claims.stage import label_claim
 from aggregator.index.query.nodes import Everything
-from aggregator.search.ranking.past.aftermaths import AftermathReader
-from aggregator.search.ranking.past.filler import is_round_up
+from aggregator.search.event_stories import MAX_EVENT_STORIES, find_events, read_ends
+from aggregator.search.headlines.news import is_round_up
 from aggregator.search.ranking.past.headlines import find_main_headlines
 from aggregator.search.ranking.past.milestones import read_milestones
-from aggregator.search.ranking.past.reading import MAX_EVENT_STORIES, find_events, read_ends
+from aggregator.search.turns.aftermaths import AftermathReader
 from tests.support.past_year import CHARGE, DIVORCE, DROPPED, HER, HIM, OTHERS, make_event, store, story_id
 
 SUED = f"{HIM} sued for fraud by his former manager"

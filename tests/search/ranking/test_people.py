@@ -4,7 +4,8 @@ import pytest
 
 from aggregator.index.query.nodes import Everything, Words
 from aggregator.model import Person
-from aggregator.search.ranking.people import find_person_threads, headline_names, headline_query, prefer_naming
+from aggregator.search.headlines.news import headline_names
+from aggregator.search.ranking.people import find_person_threads, headline_query, prefer_naming
 from tests.support.headlines import make_tagged_story
 from tests.support.stories import day, make_person
 

@@ -5,8 +5,9 @@ from dataclasses import replace
 import pytest
 
 from aggregator.people import Gazetteer
+from aggregator.search.headlines.news import is_major_news
 from aggregator.search.ranking import weight
-from aggregator.search.ranking.weight import is_major_news, is_politician, news_weight
+from aggregator.search.ranking.weight import is_politician, news_weight
 from tests.support.gazetteer_entries import make_entry
 from tests.support.headlines import make_tagged_story
 from tests.support.stories import make_person

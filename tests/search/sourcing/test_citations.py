@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from aggregator.model import Attribution, Claim, ClaimStatus, Cluster, Evidence, EvidenceLabel, Notice, Story
+from aggregator.search.headlines.member import Member
 from aggregator.search.ranking.describe import describe
-from aggregator.search.ranking.member import Member
 from aggregator.search.sourcing.citations import choose_citation, group_citations
 from tests.support.coverage import NOON, make_story_at_url
 

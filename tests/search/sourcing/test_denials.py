@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from aggregator.model import Claim, Evidence, EvidenceLabel, Mention, Span, Story, TaggedPerson
+from aggregator.search.headlines.member import Member
 from aggregator.search.ranking.describe import describe
-from aggregator.search.ranking.member import Member
 from aggregator.search.sourcing.citations import choose_citation
 from aggregator.search.sourcing.denials import denies
 from tests.support.coverage import NOON, make_story_at_url

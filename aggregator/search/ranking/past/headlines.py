@@ -6,14 +6,12 @@ from datetime import timedelta
 from aggregator.index.base import Index
 from aggregator.index.query.nodes import Node, all_of
 from aggregator.model import Story
+from aggregator.search.event_stories import NOT_WITHDRAWN, count_outlets, find_events, read_ends
+from aggregator.search.headlines.news import is_filler, is_major_in_english
+from aggregator.search.headlines.wording import has_wording
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.events import NOT_WITHDRAWN
-from aggregator.search.ranking.past.aftermaths import judge_aftermath
-from aggregator.search.ranking.past.filler import is_filler
-from aggregator.search.ranking.past.reading import find_events, read_ends
 from aggregator.search.ranking.people import prefer_naming
-from aggregator.search.ranking.weight import count_outlets, is_major_in_english
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.turns.aftermaths import judge_aftermath
 
 PEAK = timedelta(hours=24)
 MIN_PEAK_SHARE = 0.75  # of the outlets of the busiest day; a follow-up may have one more than the news itself

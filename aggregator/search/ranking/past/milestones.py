@@ -7,16 +7,15 @@ from typing import NamedTuple
 from aggregator.happenings.detect import with_english_topics
 from aggregator.index.query.nodes import Node, all_of
 from aggregator.model import Story
+from aggregator.search.event_stories import in_order
+from aggregator.search.headlines.clarity import is_teaser, topic_words
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS, headline_names, is_filler, is_major_news
 from aggregator.search.ranking.events import RankingCriteria
-from aggregator.search.ranking.headline import is_teaser, topic_words
-from aggregator.search.ranking.past.aftermaths import Aftermath, AftermathReader, first_reports, match_quotable
 from aggregator.search.ranking.past.events import PastEvent, PeriodEvents
-from aggregator.search.ranking.past.filler import is_filler
-from aggregator.search.ranking.past.reading import in_order
-from aggregator.search.ranking.people import headline_names
-from aggregator.search.ranking.reversals import takes_back
-from aggregator.search.ranking.undoing import undoes
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS, SIDE_MENTION_FACTOR, is_major_news, story_value
+from aggregator.search.ranking.weight import SIDE_MENTION_FACTOR, story_value
+from aggregator.search.turns.aftermaths import Aftermath, AftermathReader, first_reports, match_quotable
+from aggregator.search.turns.reversals import takes_back
+from aggregator.search.turns.undoing import undoes
 
 MAX_MAIN_EVENTS = 14
 MAX_WITH_SMALL_TALK = 10  # with this many lines, a lone story needs a happening

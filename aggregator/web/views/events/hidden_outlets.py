@@ -7,10 +7,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from aggregator.model import Story
+from aggregator.search.headlines.news import headline_names
 from aggregator.search.ranking.caveat_reading import read_headline_caveats
 from aggregator.search.ranking.caveats import Caveats
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.people import headline_names
 from aggregator.web.context import AppContext
 from aggregator.web.views.events.cards import EventCard, event_cards, find_summary, stories_with_pictures
 from aggregator.web.views.events.cluster_detail import ClusterDetail, EvidenceGroup

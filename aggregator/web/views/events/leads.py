@@ -6,13 +6,13 @@ from dataclasses import dataclass
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.index.query.nodes import Everything, Exact, Node, Not, all_of, any_of, match_ids
 from aggregator.model import Story
+from aggregator.search.event_stories import NOT_WITHDRAWN, group_by_event
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.events import NOT_WITHDRAWN, group_by_event
-from aggregator.search.ranking.past.aftermaths import match_quotable
 from aggregator.search.ranking.past.headlines import choose_main_headline, find_main_headlines
 from aggregator.search.ranking.past.order import asked_people
 from aggregator.search.ranking.people import prefer_naming
 from aggregator.search.ranking.reader import is_foreign
+from aggregator.search.turns.aftermaths import match_quotable
 from aggregator.web.context import AppContext
 from aggregator.web.views.events.clusters import CLUSTER_TTL_S, cluster_summaries
 

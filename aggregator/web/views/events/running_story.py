@@ -7,10 +7,10 @@ from aggregator.happenings.detect import with_english_topics
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.index.query.nodes import Exact, all_of
 from aggregator.model import Story
-from aggregator.search.ranking.events import NOT_WITHDRAWN
-from aggregator.search.ranking.turns import classify_turn, may_turn
-from aggregator.search.ranking.weight import is_major_news
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.event_stories import NOT_WITHDRAWN
+from aggregator.search.headlines.news import is_major_news
+from aggregator.search.headlines.wording import has_wording
+from aggregator.search.turns.turns import classify_turn, may_turn
 from aggregator.web.context import AppContext
 from aggregator.web.views.events.cards import EventCard
 from aggregator.web.views.events.hidden_outlets import OutletFilter

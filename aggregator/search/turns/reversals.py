@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from aggregator.clusters.words import is_negated, negated_words, stems
 from aggregator.happenings.detect import detect_happenings
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.headlines.wording import has_wording
 
 MAX_EARLIER_TITLES = 20  # the first of an event, which say what its news is
 

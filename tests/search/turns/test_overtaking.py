@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.model import Story
-from aggregator.search.ranking.overtaking import find_overtaking
+from aggregator.search.ranking.describe import find_overtaking
 from tests.support.digests import with_evidence
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS

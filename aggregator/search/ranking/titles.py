@@ -1,23 +1,27 @@
-"""Chooses the title of a thread: the real headline that says most directly what the running story is."""
+"""Chooses among real headlines: the one that says most plainly what an event or a thread is."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 
 from aggregator.clusters.words import stems
 from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.news import news_happenings, title_mentions
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Story
-from aggregator.search.ranking.headline import clarity
+from aggregator.search.headlines.clarity import TEASER_PENALTY, clarity, opens_with_question, rate_centrality
+from aggregator.search.turns.developments import find_overtaken
 
-# A headline scores up to 1 for its subject, 1 for its happenings and 1 for the outlets of its event, and more for
-# words that the others share.
+# In a thread, a headline scores up to 1 for its subject, 1 for its happenings and 1 for the outlets of its event, and
+# more for words that the others share.
 CENTRALITY_WEIGHT = 3
 SIDE_MATTER_PENALTY = 0.7  # it names the news only as the background of something else
 LATENESS_PENALTY = 0.5  # for the last story
 HAPPENING_SHARE = 0.3  # of the stories, for a main happening
 MAX_SUBJECT_OFFSET = 25  # characters; a description such as "Singer" may precede the name
 MIN_WORDS = 6  # a shorter headline counts as having this many, or a bare name would be the most central
+# In an event, it scores up to 1 for sharing the words of the others, plus its clarity and these.
+OVERTAKEN_PENALTY = 0.6
+MAJOR_BONUS = 0.25  # for naming a death, an engagement or the like, where others only allude to it
 
 
 def choose_title(stories: Sequence[Story]) -> Story:
@@ -50,6 +54,25 @@ def choose_title(stories: Sequence[Story]) -> Story:
         return directness + outlets[story.cluster or ""] + CENTRALITY_WEIGHT * centrality - penalty
 
     return candidates[max(range(len(candidates)), key=score)]
+
+
+def best_title(titles: Sequence[str], major: Container[int] = (), bonuses: Sequence[float] = ()) -> int:
+    """The position of the best of an event's titles, which are in order of publication. The earliest wins a tie.
+
+    major: the positions of the titles that have a major happening. bonuses: added to the score of each title.
+    """
+    if len(titles) == 1:
+        return 0
+    centralities = rate_centrality(titles)
+    overtaken = find_overtaken(titles)
+
+    def score(position: int) -> float:
+        penalty = OVERTAKEN_PENALTY if position in overtaken else 0
+        penalty += TEASER_PENALTY if opens_with_question(titles[position]) else 0
+        bonus = (MAJOR_BONUS if position in major else 0) + (bonuses[position] if bonuses else 0)
+        return round(centralities[position] + clarity(titles[position]) + bonus - penalty, 9)
+
+    return max(range(len(titles)), key=score)
 
 
 def _subject_score(story: Story, people: Mapping[str, float]) -> float:

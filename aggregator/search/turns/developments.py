@@ -7,11 +7,12 @@ from datetime import timedelta
 from aggregator.clusters.words import is_negated, stems
 from aggregator.happenings.detect import with_english_topics
 from aggregator.model import Story
-from aggregator.search.ranking.headline import REACTION_PENALTY, clarity, find_central, is_teaser, topic_words
-from aggregator.search.ranking.member import Member
-from aggregator.search.ranking.reversals import find_reversals, negates, takes_back
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS, count_outlets
-from aggregator.search.ranking.wording import MAX_CHARS, has_wording
+from aggregator.search.event_stories import count_outlets
+from aggregator.search.headlines.clarity import REACTION_PENALTY, clarity, find_central, is_teaser, topic_words
+from aggregator.search.headlines.member import Member
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS
+from aggregator.search.headlines.wording import MAX_CHARS, has_wording
+from aggregator.search.turns.reversals import find_reversals, negates, takes_back
 
 MIN_OUTLETS = 2
 MIN_SHARE = 2 / 3  # of the stories since the first of them, because some outlets are late with the old news
@@ -78,6 +79,19 @@ def reverses(later: Member | Story, earlier: Member | Story) -> bool:
         is_opposite = takes_back(later.title, [earlier.title])
     is_same_matter = _restates(later, [earlier]) or not _english_topics(later).isdisjoint(_english_topics(earlier))
     return is_opposite and (is_same_matter or negates(later.title, earlier.title))
+
+
+def find_overtaken(titles: Sequence[str]) -> set[int]:
+    """The positions of the titles that don't reflect the latest reversal, or a confirmation that followed it.
+
+    titles: in order of publication. A later title without the reversal is overtaken too: outlets repeat old news.
+    """
+    reversals = set(find_reversals(titles))
+    if not reversals or reversals.isdisjoint(central := find_central(titles)):
+        return set()
+    confirmations = {position for position, title in enumerate(titles) if has_wording(title, "confirmation")}
+    latest = max((reversals | confirmations).intersection(central))
+    return set(range(len(titles))) - (reversals if latest in reversals else confirmations - reversals)
 
 
 def _english_topics(story: Member | Story) -> set[str]:

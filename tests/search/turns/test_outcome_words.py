@@ -1,12 +1,13 @@
 """An outcome's words are both in a pattern and in a search. A pattern that the search misses would never be tried."""
 
 import re
+from contextlib import closing
 from importlib.resources import files
 
 import pytest
 
-from aggregator.index import Search
-from aggregator.search.ranking.past.aftermaths import match_outcome_words
+from aggregator.index import Search, open_index
+from aggregator.search.turns.aftermaths import match_outcome_words
 from aggregator.utils.wordlists import read_sections
 from tests.support.stories import make_story
 
@@ -33,10 +34,11 @@ EXAMPLES = {
 
 
 @pytest.mark.parametrize("section", EXAMPLES)
-def test_the_search_finds_an_example_of_each_pattern(index, section):
+def test_the_search_finds_an_example_of_each_pattern(tmp_path, section):
     titles = EXAMPLES[section]
-    index.load([make_story(f"story{number}", title) for number, title in enumerate(titles)])
-    index.refresh()
-    assert {hit.story.title for hit in index.search(Search(match_outcome_words(), limit=50)).hits} == set(titles)
-    for pattern in read_sections(files("aggregator.search.ranking") / "data" / "wording.txt")[section]:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        index.load([make_story(f"story{number}", title) for number, title in enumerate(titles)])
+        index.refresh()
+        assert {hit.story.title for hit in index.search(Search(match_outcome_words(), limit=50)).hits} == set(titles)
+    for pattern in read_sections(files("aggregator.search.headlines") / "data" / "wording.txt")[section]:
         assert any(re.search(pattern, title) for title in titles), pattern

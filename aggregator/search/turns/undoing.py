@@ -13,8 +13,11 @@ from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import is_look_back, title_mentions
 from aggregator.model import Story, is_english_or_unknown
 from aggregator.people.whose_news import share_people
-from aggregator.search.ranking.developments import PAUSE, is_denial, is_reversal
-from aggregator.search.ranking.grave_reversals import (
+from aggregator.search.headlines.clarity import is_teaser, topic_words
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS
+from aggregator.search.headlines.wording import MAX_CHARS, Wording, find_wording, has_wording
+from aggregator.search.turns.developments import PAUSE, is_denial, is_reversal
+from aggregator.search.turns.grave_reversals import (
     confirms_death,
     find_survivors,
     presumes_death,
@@ -23,9 +26,6 @@ from aggregator.search.ranking.grave_reversals import (
     states_charge,
     states_death,
 )
-from aggregator.search.ranking.headline import is_teaser, topic_words
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.search.ranking.wording import MAX_CHARS, Wording, find_wording, has_wording
 from aggregator.utils.sentences import sentence_spans
 
 MIN_SHARED_WORDS = 0.5  # of those of the shorter headline, apart from names

@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.model import UnlinkedName
-from aggregator.search.ranking.turns import find_turn
+from aggregator.search.turns.turns import find_turn
 from tests.support.past_year import CANCELLED, HER, HIM, OTHERS, TOUR
 from tests.support.turns import (
     ALIVE,

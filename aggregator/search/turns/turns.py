@@ -12,12 +12,13 @@ from aggregator.happenings.detect import detect_in_language, with_english_topics
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
-from aggregator.search.ranking.developments import is_denial
-from aggregator.search.ranking.events import group_by_event
-from aggregator.search.ranking.first_statements import comes_true
-from aggregator.search.ranking.grave_reversals import find_survivors, list_headline_names, reports_survival
-from aggregator.search.ranking.same_matter import has_other_subject, is_other_case, is_other_plan
-from aggregator.search.ranking.undoing import (
+from aggregator.search.event_stories import group_by_event
+from aggregator.search.headlines.wording import Wording, has_wording
+from aggregator.search.turns.developments import is_denial
+from aggregator.search.turns.first_statements import comes_true
+from aggregator.search.turns.grave_reversals import find_survivors, list_headline_names, reports_survival
+from aggregator.search.turns.same_matter import has_other_subject, is_other_case, is_other_plan
+from aggregator.search.turns.undoing import (
     DISTINCT_HAPPENINGS,
     confirms_after_all,
     is_plain_report,
@@ -26,7 +27,6 @@ from aggregator.search.ranking.undoing import (
     reports_win,
     undoes,
 )
-from aggregator.search.ranking.wording import Wording, has_wording
 
 TurnKind = Literal["taken back", "confirmed", "settled", "come true"]
 _TURN_WORDINGS: Sequence[Wording] = (

@@ -10,13 +10,13 @@ from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Story
 from aggregator.people.whose_news import find_introducing_bands, list_headline_people, share_people, whose_news
-from aggregator.search.ranking.developments import reverses
-from aggregator.search.ranking.headline import topic_words
-from aggregator.search.ranking.people import headline_names
-from aggregator.search.ranking.reversals import takes_back
-from aggregator.search.ranking.undoing import MIN_SHARED_WORDS
-from aggregator.search.ranking.wording import find_wording, has_wording
+from aggregator.search.headlines.clarity import topic_words
+from aggregator.search.headlines.news import headline_names
+from aggregator.search.headlines.wording import find_wording, has_wording
 from aggregator.search.sourcing.denials import denies
+from aggregator.search.turns.developments import reverses
+from aggregator.search.turns.reversals import takes_back
+from aggregator.search.turns.undoing import MIN_SHARED_WORDS
 from aggregator.utils.wordlists import read_sections
 
 SAME_ROMANCE = timedelta(days=30)

@@ -1,24 +1,21 @@
-"""Compares the headlines of an event. The best one says most plainly what its outlets report now."""
+"""Rates how plainly a headline tells its news, and how central it is among those of its event."""
 
 import math
 import re
 from collections import Counter
-from collections.abc import Container, Sequence
+from collections.abc import Sequence
 from functools import lru_cache
 
 from aggregator.clusters.words import CACHE_SIZE, is_negated, stems
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
-from aggregator.search.ranking.reversals import find_reversals
-from aggregator.search.ranking.wording import MAX_CHARS, has_wording
+from aggregator.search.headlines.wording import MAX_CHARS, has_wording
 
-# A headline scores up to 1 for sharing the words of the others, minus these penalties.
+# The clarity of a headline is 0, minus these penalties.
 TEASER_PENALTY = 1.0
-OVERTAKEN_PENALTY = 0.6
 REACTION_PENALTY = 0.5
 LENGTH_PENALTY = 0.3
 SHOUTING_PENALTY = 0.15  # for each word in capitals and each exclamation mark
-MAJOR_BONUS = 0.25  # for naming a death, an engagement or the like, where others only allude to it
 MIN_WORDS, MAX_WORDS = 6, 24
 MIN_UPDATE_CENTRALITY = 0.5  # a less central headline reverses a side matter, not the event's news
 _OPEN_END = re.compile(r"(?::|…|\.\.)\W*$|\?[!?\s]*$")
@@ -26,41 +23,9 @@ _OPENING_QUESTION = re.compile(r"(?:Is|Are|Was|Were|Has|Have|Did|Do|Does|Can|Cou
 _SHOUT = re.compile(r"\b[A-Z]{4,}\b|!")
 
 
-def best_title(titles: Sequence[str], major: Container[int] = (), bonuses: Sequence[float] = ()) -> int:
-    """The position of the best of an event's titles, which are in order of publication. The earliest wins a tie.
-
-    major: the positions of the titles that have a major happening. bonuses: added to the score of each title.
-    """
-    if len(titles) == 1:
-        return 0
-    centralities = _centralities(titles)
-    overtaken = find_overtaken(titles)
-
-    def score(position: int) -> float:
-        penalty = OVERTAKEN_PENALTY if position in overtaken else 0
-        penalty += TEASER_PENALTY if opens_with_question(titles[position]) else 0
-        bonus = (MAJOR_BONUS if position in major else 0) + (bonuses[position] if bonuses else 0)
-        return round(centralities[position] + clarity(titles[position]) + bonus - penalty, 9)
-
-    return max(range(len(titles)), key=score)
-
-
-def find_overtaken(titles: Sequence[str]) -> set[int]:
-    """The positions of the titles that don't reflect the latest reversal, or a confirmation that followed it.
-
-    titles: in order of publication. A later title without the reversal is overtaken too: outlets repeat old news.
-    """
-    reversals = set(find_reversals(titles))
-    if not reversals or reversals.isdisjoint(central := find_central(titles)):
-        return set()
-    confirmations = {position for position, title in enumerate(titles) if has_wording(title, "confirmation")}
-    latest = max((reversals | confirmations).intersection(central))
-    return set(range(len(titles))) - (reversals if latest in reversals else confirmations - reversals)
-
-
 def find_central(titles: Sequence[str]) -> list[int]:
     """The positions of the titles that are about the event's news, and not a side matter."""
-    return [position for position, value in enumerate(_centralities(titles)) if value >= MIN_UPDATE_CENTRALITY]
+    return [position for position, value in enumerate(rate_centrality(titles)) if value >= MIN_UPDATE_CENTRALITY]
 
 
 @lru_cache(maxsize=CACHE_SIZE)
@@ -98,7 +63,7 @@ def topic_words(story: Story) -> frozenset[str]:
     return stems(story.title) - stems(" ".join(names))
 
 
-def _centralities(titles: Sequence[str]) -> list[float]:
+def rate_centrality(titles: Sequence[str]) -> list[float]:
     """How many of its words each title shares with the others, relative to the title that shares most."""
     words = [stems(title) for title in titles]
     counts = Counter(word for title_words in words for word in title_words)

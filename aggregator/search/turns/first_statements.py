@@ -8,9 +8,9 @@ from aggregator.happenings.news import happening_mentions, own_happenings, title
 from aggregator.happenings.patterns import section_pattern
 from aggregator.happenings.rules import OF_COUPLES, HappeningMention
 from aggregator.model import Story
-from aggregator.search.ranking.developments import PAUSE, is_denial, is_reversal
-from aggregator.search.ranking.undoing import DISTINCT_HAPPENINGS, has_same_people
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.headlines.wording import has_wording
+from aggregator.search.turns.developments import PAUSE, is_denial, is_reversal
+from aggregator.search.turns.undoing import DISTINCT_HAPPENINGS, has_same_people
 
 # A headline that questions or denies a lawsuit or an arrest nearly always means the accusation.
 RUMOURED_HAPPENINGS = DISTINCT_HAPPENINGS - {"lawsuit", "arrest"}

@@ -12,20 +12,19 @@ from aggregator.index.query import states
 from aggregator.index.query.nodes import Between, Exact, FixedWords, Node, Not, Words, all_of, any_of
 from aggregator.index.query.parties import match_news
 from aggregator.model import Story
-from aggregator.search.ranking.events import NOT_WITHDRAWN
-from aggregator.search.ranking.grave_reversals import reports_survival
-from aggregator.search.ranking.overtaking import EARLIER_STEPS, is_next_step, list_decisive
-from aggregator.search.ranking.past.filler import is_filler
-from aggregator.search.ranking.past.reading import find_events, in_order, read_ends, run_searches
-from aggregator.search.ranking.same_matter import (
+from aggregator.search.event_stories import NOT_WITHDRAWN, find_events, in_order, read_ends, run_searches
+from aggregator.search.headlines.news import is_filler
+from aggregator.search.headlines.wording import has_wording
+from aggregator.search.turns.grave_reversals import reports_survival
+from aggregator.search.turns.overtaking import EARLIER_STEPS, is_next_step, list_decisive
+from aggregator.search.turns.same_matter import (
     OUTCOME_WORDS,
     denies_in_headline,
     has_other_subject,
     is_other_case,
 )
-from aggregator.search.ranking.turns import classify_turn, find_turn
-from aggregator.search.ranking.undoing import CASES, takes_back_grave_news, undoes
-from aggregator.search.ranking.wording import has_wording
+from aggregator.search.turns.turns import classify_turn, find_turn
+from aggregator.search.turns.undoing import CASES, takes_back_grave_news, undoes
 
 MAX_CANDIDATES = 15  # of one search
 SAME_OUTCOME = timedelta(days=3)

@@ -7,8 +7,8 @@ from typing import Self
 from aggregator.happenings.detect import with_english_topics
 from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Attribution, Citation, Evidence, Mention, Profile, Story, TaggedPerson, UnlinkedName
-from aggregator.search.ranking.weight import MAJOR_HAPPENINGS, is_major_news
-from aggregator.search.ranking.wording import MAX_CHARS
+from aggregator.search.headlines.news import MAJOR_HAPPENINGS, is_major_news
+from aggregator.search.headlines.wording import MAX_CHARS
 from aggregator.search.sourcing.citations import cite
 
 

@@ -2,7 +2,9 @@
 
 import pytest
 
-from aggregator.search.ranking.headline import LENGTH_PENALTY, MAX_WORDS, MIN_WORDS, best_title, clarity, find_overtaken
+from aggregator.search.headlines.clarity import LENGTH_PENALTY, MAX_WORDS, MIN_WORDS, clarity
+from aggregator.search.ranking.titles import best_title
+from aggregator.search.turns.developments import find_overtaken
 
 PLAN = "Zora Quill plans a winter harbour concert"
 REVERSAL = "Zora Quill cancels winter harbour concert"

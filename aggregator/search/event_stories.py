@@ -1,6 +1,6 @@
-"""Reads the first and the latest stories of events. The first tell the news, and the latest what became of it."""
+"""Groups, counts and reads the stories of events. The first tell the news, and the latest what became of it."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from functools import partial
 
 from aggregator.index.base import Index, Search, ValueBucket
@@ -8,11 +8,11 @@ from aggregator.index.prefetch import prefetching
 from aggregator.index.query.nodes import Exact, Node, Not, all_of, any_of
 from aggregator.index.query.states import COPY
 from aggregator.model import Story
-from aggregator.search.ranking.events import group_by_event
 
 FIRST_STORIES = 14
 LATEST_STORIES = 6
 MAX_EVENT_STORIES = FIRST_STORIES + LATEST_STORIES
+NOT_WITHDRAWN = Not(any_of((Exact("is", "removed"), Exact("is", "retracted"))))
 
 
 def find_events(index: Index, query: Node, ids: Collection[str]) -> Sequence[ValueBucket]:
@@ -50,3 +50,22 @@ def in_order(stories: Sequence[Story]) -> list[Story]:
     """Return each story that may be quoted once, oldest first."""
     by_id = {story.id: story for story in stories if not story.is_withdrawn}
     return sorted(by_id.values(), key=lambda story: (story.time, story.id))
+
+
+def distinct_reports(stories: Iterable[Story]) -> list[Story]:
+    """One story for each text, however many sites print it: the original, or else one of its copies."""
+    originals_last = sorted(stories, key=lambda story: (not story.duplicate_of, story.id))
+    return list({story.duplicate_of or story.id: story for story in originals_last}.values())
+
+
+def count_outlets(stories: Iterable[Story]) -> int:
+    """The number of outlets that have a report of their own."""
+    return len({story.site for story in distinct_reports(stories)})
+
+
+def group_by_event(stories: Iterable[Story]) -> dict[str, list[Story]]:
+    """The stories by the id of their event, in their order."""
+    events: dict[str, list[Story]] = {}
+    for story in stories:
+        events.setdefault(story.event_id, []).append(story)
+    return events

@@ -4,16 +4,15 @@ Other words for the same news change nothing.
 """
 
 from collections.abc import Collection, Sequence
-from datetime import datetime
 
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.news import happening_mentions, news_happenings
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
-from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.ranking.developments import is_reversal
-from aggregator.search.ranking.turns import NewsTurn, find_turn
-from aggregator.search.ranking.undoing import (
+from aggregator.search.headlines.news import is_major_in_english
+from aggregator.search.turns.developments import is_reversal
+from aggregator.search.turns.turns import NewsTurn, find_turn
+from aggregator.search.turns.undoing import (
     DISTINCT_HAPPENINGS,
     GRAVE_HAPPENINGS,
     has_same_people,
@@ -22,9 +21,7 @@ from aggregator.search.ranking.undoing import (
     is_taken_back_by,
     read_opening,
 )
-from aggregator.search.ranking.weight import is_major_in_english
 
-MAX_STORIES = 60  # the latest of an event
 # The happenings that each of these puts out of date
 EARLIER_STEPS = {
     "engaged": ("dating",),
@@ -33,22 +30,6 @@ EARLIER_STEPS = {
     "birth": ("pregnant",),
     "miscarriage": ("pregnant",),
 }
-
-
-def find_overtaking(shown: Story, stories: Sequence[Story], chosen_until: datetime) -> Story | None:
-    """Return the later story that turns the news of *shown* or reports a new major happening, or None.
-
-    stories: those that may be quoted, in order of publication. They are of its event, or turn its death.
-    chosen_until: the headline was chosen among the stories before this time, so only a turn among them counts.
-    """
-    others = [story for story in stories if story.id != shown.id and is_same_language(story, shown)][-MAX_STORIES:]
-    earlier = [story for story in others if story.time <= shown.time]
-    later = [story for story in others if story.time > shown.time]
-    turns = list(filter(None, (find_turn(story, [shown], earlier) for story in later)))
-    unseen = [story for story in later if story.time >= chosen_until]
-    next_steps = [story for story in unseen if is_next_step(story, shown, earlier)]
-    changes = next_steps or list_decisive(turns)
-    return choose_headline(changes) if changes else None
 
 
 def list_decisive(turns: Sequence[NewsTurn]) -> list[Story]:

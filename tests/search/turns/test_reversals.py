@@ -2,7 +2,7 @@
 
 import pytest
 
-from aggregator.search.ranking.reversals import find_reversals, takes_back
+from aggregator.search.turns.reversals import find_reversals, takes_back
 
 BUYS, DIES = "Zora Quill buys lighthouse island", "Zora Quill dies at 78"
 

@@ -11,15 +11,15 @@ from aggregator.index.base import Index, Search
 from aggregator.index.query.nodes import Between, Exact, Node, Words, all_of, any_of, conditions
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
-from aggregator.search.ranking.grave_reversals import (
+from aggregator.search.event_stories import in_order, run_searches
+from aggregator.search.turns.aftermaths import match_quotable, match_words
+from aggregator.search.turns.grave_reversals import (
     find_survivors,
     has_own_death,
     list_headline_names,
     reports_survival,
 )
-from aggregator.search.ranking.past.aftermaths import match_quotable, match_words
-from aggregator.search.ranking.past.reading import in_order, run_searches
-from aggregator.search.ranking.undoing import confirms_after_all
+from aggregator.search.turns.undoing import confirms_after_all
 
 TURN_PERIOD = timedelta(days=4)  # after a headline, in which its turn is looked for
 MAX_CANDIDATES = 20  # of one search

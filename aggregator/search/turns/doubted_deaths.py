@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from aggregator.happenings.detect import has_english_headline, headline_language, lower_headline
 from aggregator.happenings.patterns import language_pattern
 from aggregator.model import Story
-from aggregator.search.ranking.grave_reversals import find_survivors, reports_survival
+from aggregator.search.turns.grave_reversals import find_survivors, reports_survival
 from aggregator.utils.printable import comparison_key
 
 _SECTIONS = ("negation", "denial", "alive")  # of a language's patterns, from the weakest sign to the plainest

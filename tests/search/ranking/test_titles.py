@@ -2,7 +2,7 @@
 
 import pytest
 
-from aggregator.search.ranking.thread_titles import choose_title
+from aggregator.search.ranking.titles import choose_title
 from tests.support.headlines import make_tagged_story
 from tests.support.stories import day
 

@@ -1,0 +1,1 @@
+"""Decides whether a headline takes news back, confirms it or settles it."""
