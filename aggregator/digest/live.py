@@ -3,16 +3,23 @@
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
+from math import ceil
 
-from aggregator.digest.building.top_events import find_top_events
+from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest.building.updates import update_edition
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.editing.applying import apply_edits, find_edits
 from aggregator.digest.selection import NEWS, Backlog, DayStories, TopEvents, gather, period_query
 from aggregator.digest.service import DigestService
 from aggregator.index import Search
-from aggregator.index.query.nodes import all_of
+from aggregator.index.base import MAX_BUCKETS, Index
+from aggregator.index.query.nodes import Exact, all_of, any_of
 from aggregator.search.event_stories import NOT_WITHDRAWN
+from aggregator.search.ranking.candidates import DAY_BUDGET, ReadingBudget, choose_candidates, estimate_weights
+from aggregator.search.ranking.reader import DEFAULT_READER, ReaderProfile
+from aggregator.utils.days import Clock
+
+MAX_FOLLOWED_CANDIDATES = 30
 
 
 def compose_live(digests: DigestService, day: date) -> Edition:
@@ -59,3 +66,36 @@ def _add_public_edits(digests: DigestService, edition: Edition) -> Edition:
     if edits := find_edits(digests.index, edition, is_private=lambda day: not digests.has_gone_out(day)):
         edition = apply_edits(digests.index, edition, edits, digests.clock)
     return update_edition(digests.index, edition, digests.now)
+
+
+def find_top_events(
+    index: Index,
+    day: date,
+    clock: Clock,
+    reader: ReaderProfile = DEFAULT_READER,
+    first_day: date | None = None,
+    *,
+    max_events: int = DEFAULT_DIGEST_EVENTS,
+) -> TopEvents:
+    """Return the events that are likely to weigh most, and those about people whom the reader follows.
+
+    Aggregations alone find them, so the day's stories are not loaded.
+
+    first_day: look at all days from this one to *day*.
+    max_events: the length of the digest. A longer one needs more candidates.
+    """
+    start, _ = clock.span(first_day or day)
+    _, end = clock.span(day)
+    query = all_of(period_query(start, end, clock.zone), NEWS)
+    buckets = index.top_values(query, "cluster", MAX_BUCKETS)  # without events that have only duplicates on this day
+    weights = estimate_weights(index, query, buckets)
+    factor = ceil(max_events / DEFAULT_DIGEST_EVENTS)
+    budget = ReadingBudget(factor * DAY_BUDGET.max_stories, factor * DAY_BUDGET.min_events)
+    candidates = choose_candidates(buckets, weights, budget)
+    followed: list[str] = []
+    if reader.followed:
+        about = any_of(Exact("about", person) for person in sorted(reader.followed))
+        events = index.top_values(all_of(query, about), "cluster", MAX_FOLLOWED_CANDIDATES)
+        followed = [event.value for event in events if event.value not in candidates]
+    clusters = (*candidates, *followed)
+    return TopEvents(clusters, omitted=max(0, len(buckets) - len(clusters)))

@@ -4,10 +4,12 @@ import base64
 import hmac
 import json
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from aggregator.channels.consent import MailConsent, set_answer
 from aggregator.channels.subscriptions import delete_subscriptions, has_unsubscribed
 from aggregator.channels.webhook import SECRET_PREFIX, new_secret
 from aggregator.errors import BadInput, UnknownWatch
@@ -179,3 +181,18 @@ def _force_delete(index: Index, kind: str, entry: StoreEntry) -> None:
         if current is None or index.delete_entry(kind, current.key, current.version):
             return
         current = index.get_entry(kind, entry.key)
+
+
+def confirm_address(index: Index, address: str) -> MailConsent:
+    """Record that an address has agreed to get mail, and start the watches that waited for it."""
+    channel = f"mail:{address}".lower()
+
+    def release(watch: Watch) -> Watch:
+        return replace(watch, unconfirmed=tuple(other for other in watch.unconfirmed if other.lower() != channel))
+
+    consent = set_answer(index, address, "confirmed")
+    for watch in list_watches(index):
+        if release(watch) != watch:
+            with suppress(UnknownWatch):  # it has just been deleted
+                update_watch(index, watch.name, release)
+    return consent

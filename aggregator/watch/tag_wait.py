@@ -8,7 +8,7 @@ from aggregator.digest.sending.tag_warning import TagState
 from aggregator.errors import AggregatorError
 from aggregator.index import Index
 from aggregator.index.query.nodes import Node
-from aggregator.watch.query.following import people_in_query
+from aggregator.watch.query.scope import people_in_query
 from aggregator.watch.store import TAG_WAIT_KIND
 
 log = logging.getLogger(__name__)

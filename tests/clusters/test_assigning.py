@@ -6,8 +6,8 @@ from datetime import timedelta
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from aggregator.clusters.assigning import EventGrouper, EventMatch
-from aggregator.clusters.window import ClusterInput
+from aggregator.clusters.assigning import EventGrouper, EventMatch, explain_match
+from aggregator.clusters.window import ClusterInput, WindowStory
 from aggregator.model import Profile
 from tests.support.cluster_inputs import BAKERY, CAFE, NOON, TRIAL, make_cluster_input
 
@@ -17,6 +17,7 @@ STREAM = [
     for seed in range(8)
     for position, event in enumerate((BAKERY, TRIAL))
 ]
+HOURS = NOON.timestamp() / 3600
 
 
 def get_groups(clusters: Mapping[str, str]) -> set[frozenset[str]]:
@@ -155,3 +156,25 @@ def test_history_does_not_rebuild_a_later_event_that_only_resembles_it():
     grouper = EventGrouper([replace(story, event="cafe1") for story in later])
     matches = grouper.assign([grouper.put(make_cluster_input(CAFE))], history_ids={"cafe0"})
     assert list(matches) == ["cafe0"]
+
+
+def make_window_story(id: str, hours: float | None, **terms: int) -> WindowStory:
+    return WindowStory(id, (True, 0.0, id), hours, NOON, terms)
+
+
+def test_a_reason_lists_the_strongest_shared_words_and_the_time_gap() -> None:
+    first, second = (
+        make_window_story("a", HOURS + 2, loaf=40, harbour=30, pie=20),
+        make_window_story("b", HOURS, harbour=60, loaf=40),
+    )
+    assert explain_match(first, [second]) == "shares harbour, loaf; 2 h apart"
+
+
+def test_a_reason_omits_an_unknown_time_or_missing_shared_words() -> None:
+    assert (
+        explain_match(make_window_story("a", HOURS, loaf=255), [make_window_story("b", None, loaf=255)])
+        == "shares loaf"
+    )
+    assert explain_match(make_window_story("a", HOURS, loaf=255), [make_window_story("b", HOURS + 24, pie=255)]) == (
+        "24 h apart"
+    )

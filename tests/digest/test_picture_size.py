@@ -4,7 +4,7 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from aggregator.digest.sending.picture import MAX_PICTURE_BYTES, fetch_lead_picture
+from aggregator.digest.sending.outbox import MAX_PICTURE_BYTES, fetch_lead_picture
 
 
 @pytest.mark.parametrize(("size_bytes", "is_attached"), [(MAX_PICTURE_BYTES, True), (MAX_PICTURE_BYTES + 1, False)])

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.digest import memory
-from aggregator.operations.health.stale import list_gaps
+from aggregator.operations.health.checks import list_gaps
 from aggregator.operations.jobs import maintenance
 from aggregator.watch import Watch, add_watch, list_watches
 from aggregator.watch.skipping import skip_news

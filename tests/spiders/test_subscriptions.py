@@ -11,7 +11,7 @@ from aggregator.config import Config
 from aggregator.crawl.pages.linked_outlets import OtherOutlets
 from aggregator.index import open_index
 from aggregator.index.query.nodes import Everything
-from aggregator.operations.health.stale import check_stale_sources
+from aggregator.operations.health.checks import check_stale_sources
 from aggregator.pipeline.archive import runs
 from aggregator.spiders.base import NewsSpider
 from tests.support.crawl_runner import CrawlRunner

@@ -12,7 +12,7 @@ from starlette.testclient import TestClient
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.web import pictures
-from aggregator.web.requests import api_keys, limits
+from aggregator.web.requests import api_keys, rate
 from tests.support.forms import FormUser, get_notices
 from tests.support.newsroom import make_full_story
 from tests.support.web import NOW, add_stories, get_text, make_app, make_client
@@ -167,7 +167,7 @@ def test_a_malformed_header_is_no_key(client, header):
 def test_a_feed_reader_with_a_wrong_key_locks_nobody_out(index, key):
     client = make_client(make_app(index, web_private=True, web_rate=5.0))
     wrong_key = f"agg_rita_{'0' * 64}"
-    assert {client.get(FEED, headers=basic(wrong_key)).status_code for _ in range(2 * limits.MAX_FAILURES)} == {401}
+    assert {client.get(FEED, headers=basic(wrong_key)).status_code for _ in range(2 * rate.MAX_FAILURES)} == {401}
     assert {client.get(FEED, headers=basic(key)).status_code for _ in range(10)} == {200}
     assert client.post("/sign-in", data={"key": key}).status_code == 303
 

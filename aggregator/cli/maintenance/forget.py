@@ -26,7 +26,7 @@ from aggregator.index.query.visibility import including_hidden
 from aggregator.index.takedowns import Takedown, find_earlier_try, find_in_force, lift_takedown, load_takedowns
 from aggregator.index.unfinished_takedowns import delete_unfinished
 from aggregator.operations.takedown.forget import TakedownResult, take_down
-from aggregator.operations.takedown.site_sources import with_sources
+from aggregator.operations.takedown.recording import with_sources
 from aggregator.operations.takedown.unfinished import (
     format_finishing_command,
     list_abandoned,

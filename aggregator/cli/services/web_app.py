@@ -24,7 +24,7 @@ from aggregator.people import load
 from aggregator.utils.days import Clock
 from aggregator.web.app import create_app
 from aggregator.web.context import AppContext
-from aggregator.web.requests.limits import Limits
+from aggregator.web.requests.rate import Limits
 from aggregator.web.server import create_server
 from aggregator.web.workers import run_workers, share_with_workers
 

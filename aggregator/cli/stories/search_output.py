@@ -2,20 +2,20 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from math import ceil
 
 from aggregator.cli.arguments.project_index import empty_index_hint
 from aggregator.cli.arguments.selection import Selection, parse_date_range
-from aggregator.cli.stories.facets import format_facets
-from aggregator.cli.stories.over_time import print_histogram
-from aggregator.cli.stories.results import format_near_matches, format_total, print_results
+from aggregator.cli.stories.results import format_facets, format_near_matches, format_total, print_results
 from aggregator.cli.stories.search_options import SearchFormat
+from aggregator.cli.terminal.formatting import format_time
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.index import Hit, Index, Search
-from aggregator.index.query.nodes import Between, Everything, Words
+from aggregator.index.query.nodes import Between, Everything, Node, Words
 from aggregator.index.query.periods import find_period
 from aggregator.pipeline.exporting import exports
 from aggregator.search import SearchRequest, SearchResult
-from aggregator.search.analytics.timeline import Unit
+from aggregator.search.analytics.timeline import Period, Unit, choose_counted_range, count_over_time
 from aggregator.search.context import SearchContext
 from aggregator.search.hits.explanations import Reasons, explain_scores
 from aggregator.search.interpretation.offers import offer_names
@@ -27,6 +27,7 @@ from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 
 MAX_PEOPLE_IN_NOTE = 6
+MAX_BAR_WIDTH = 40
 
 
 @dataclass(frozen=True)
@@ -65,7 +66,7 @@ class SearchPrinter:
     def _print_counts(self, search: Search, unit: Unit) -> None:
         index, clock = self.context.index, self.context.now()
         date_range = parse_date_range(self.selection.since, self.selection.until, clock)
-        print_histogram(index, search.query, clock, unit, date_range, self.output_format, search.stand_ins)
+        _print_histogram(index, search.query, clock, unit, date_range, self.output_format, search.stand_ins)
 
     def _explain_no_results(self, query: str, result: SearchResult, *, has_advice: bool) -> Iterator[str]:
         index, clock = self.context.index, self.context.now()
@@ -176,3 +177,35 @@ def _describe_early_period(index: Index, result: SearchResult, clock: Clock) -> 
         f"this period is before the first story in the index, which is from {time.date()}; "
         "`aggregator crawl --since DATE` fetches older stories"
     )
+
+
+def _print_histogram(
+    index: Index,
+    query: Node,
+    clock: Clock,
+    unit: Unit,
+    date_range: Between,
+    output_format: str,
+    stand_ins: Sequence[str] = (),
+) -> None:
+    """Print the count for each period, oldest first. Raises BadInput if *date_range* has too many periods."""
+    counted = choose_counted_range(index, Search(query, stand_ins=tuple(stand_ins)), clock, unit, query, date_range)
+    periods = count_over_time(index, query, clock, unit, counted.between, stand_ins)
+    for note in counted.notes:
+        print_message(f"note: {note}")
+    if output_format == "table":
+        print_lines(_bar_chart(periods, unit, clock))
+    elif output_format == "csv":
+        write_stdout(["start,stories\r\n", *(f"{period.start.isoformat()},{period.stories}\r\n" for period in periods)])
+    else:
+        print_lines(
+            jsonlines.dump({"start": period.start.isoformat(), "stories": period.stories}) for period in periods
+        )
+
+
+def _bar_chart(periods: Sequence[Period], unit: Unit, clock: Clock) -> Iterator[str]:
+    largest = max((period.stories for period in periods), default=0) or 1
+    time_format = "%Y-%m-%d %H:%M" if unit == "hour" else "%Y-%m-%d"
+    for period in periods:
+        bar = "█" * ceil(period.stories * MAX_BAR_WIDTH / largest)
+        yield f"{format_time(period.start, clock, time_format)} {period.stories:6} {bar}".rstrip()

@@ -8,7 +8,7 @@ import typer
 from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.options import DetailFormat
 from aggregator.cli.arguments.project_index import open_project_index
-from aggregator.cli.stories.facets import format_facets
+from aggregator.cli.stories.results import format_facets
 from aggregator.cli.terminal.formatting import field_table, format_size, format_time
 from aggregator.cli.terminal.output import print_lines, stdout_console
 from aggregator.config import Config

@@ -1,11 +1,11 @@
 """Reads a listing page by page, for as long as its pages have new stories."""
 
-from dataclasses import dataclass
+from collections.abc import Sequence, Set
+from dataclasses import dataclass, field
 
 from scrapy.http import Response
 
 from aggregator.crawl.discovery.fetcher import SourcePoll
-from aggregator.crawl.discovery.full_lists import FullList
 from aggregator.crawl.discovery.listings import ListingLinks
 from aggregator.crawl.discovery.recorder import LinkCounts
 from aggregator.crawl.discovery.visit import SourceVisit
@@ -88,3 +88,38 @@ def _choose_next_url(visit: SourceVisit, page: RecordedPage) -> str | None:
     if has_unread or may_have_sidebar or is_unfinished or page.listing.full_list:
         return page.listing.next_page or page.listing.full_list
     return None
+
+
+@dataclass(slots=True)
+class FullList:
+    """The stories in a site's list of all posts, by canonical URL.
+
+    A site may have been crawled by its home page long before its link "Archive" is followed. The whole archive is then
+    unknown, and if its posts have no dates, only their order shows that they are no news.
+
+    found_elsewhere: those that this crawl has found before it read the list, for example on the home page.
+    urls: those in the list so far, in its order, each with whether its page is read for the first time.
+    """
+
+    found_elsewhere: Set[str]
+    urls: dict[str, bool] = field(default_factory=dict)
+
+    def add_page(self, urls: Sequence[str], *, is_first_read: bool) -> None:
+        """Add the stories of the list's next page."""
+        for url in urls:
+            self.urls.setdefault(url, is_first_read)
+
+    def find_old_posts(self, new_urls: Set[str]) -> list[str]:
+        """Return the unknown posts below the last known one. new_urls: those that no earlier crawl has found."""
+        urls = list(self.urls)
+        known_positions = [position for position, url in enumerate(urls) if url not in new_urls]
+        if not known_positions:
+            return []
+        # The newest post is known or on the home page, so this list begins with the oldest, or has no order.
+        if urls[0] in new_urls and urls[0] not in self.found_elsewhere:
+            return []
+        below = urls[known_positions[-1] + 1 :]
+        # A post that is new on the home page stands below the known one, so that one is pinned, and tells nothing.
+        if not self.found_elsewhere.isdisjoint(below):
+            return []
+        return [url for url in below if self.urls[url]]

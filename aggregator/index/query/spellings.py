@@ -6,15 +6,16 @@ A word also keeps to its meaning, where its stem has several (see `senses`).
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import pairwise, permutations
 from pathlib import Path
 from typing import assert_never
 
 from aggregator.index.query.abbreviations import respell_phrase, respell_with_neighbour
-from aggregator.index.query.analysis import STOP_WORDS, normalize_word, split_words, stems, tokens, words
+from aggregator.index.query.analysis import STOP_WORDS, normalize_word, split_words, stem, stems, tokens, words
 from aggregator.index.query.nodes import (
     And,
     Best,
@@ -35,7 +36,6 @@ from aggregator.index.query.nodes import (
     Words,
     all_of,
 )
-from aggregator.index.query.regional import regional_forms
 from aggregator.index.query.senses import OTHER_NAME_SIZE, exclude_other_name, find_sense, keep_sense
 from aggregator.index.query.word_forms import spell_with_digraphs
 from aggregator.utils.wordlists import load_dictionary, read_list
@@ -57,6 +57,8 @@ _SPLIT_NUMBER = re.compile(r"\d(?!,\d{3}(?!\d))\W\d")  # by anything but a comma
 _ARTICLE = re.compile(r"(?:an?|the) \w\w")
 _APOSTROPHE_OFFSETS = (1, 2, -2, -1)  # "O'Dowda", "Ja'Marr", "you're", "can't"
 _JOINER = re.compile(r"\W")
+REGIONAL_PAIRS_FILE = Path(__file__).parent / "data" / "british_american.txt"
+_PREFIX_CHARS = 3  # that all forms of a word share
 
 
 def add_spellings(node: Node, max_spellings: int = MAX_SPELLINGS) -> Node:
@@ -136,7 +138,7 @@ class _Speller:
         if with_digraphs != node.text.lower() and with_digraphs not in load_dictionary():  # "Süd" is not "sued"
             spellings = (with_digraphs, *spellings)
         spellings = spellings[: self._remaining]
-        regional = regional_forms(normalize_word(node.text)) if isinstance(node, Words) else ()
+        regional = _regional_forms(normalize_word(node.text)) if isinstance(node, Words) else ()
         regional = (*regional, *abbreviations)[: self._remaining_regional]
         self._remaining_regional -= len(regional)
         self._remaining -= len(spellings)
@@ -235,3 +237,22 @@ def _is_same_when_joined(text: str, *, is_alone: bool = True) -> bool:
 def _is_spelt(word: str) -> bool:
     """Whether a word is short enough to have other spellings, and in the Latin script."""
     return len(word) <= MAX_COMPOUND_CHARS and all(term.text.isascii() for term in words(word))
+
+
+@lru_cache(maxsize=1024)
+def _regional_forms(word: str) -> tuple[str, ...]:
+    """Return the American forms of a normalised British word, or the reverse.
+
+    Match them exactly, because "organize" has the stem "organ".
+    """
+    others = _load_regional_pairs().get(word[:_PREFIX_CHARS], {})
+    return tuple(others[form] for form in others if stem(form) == stem(word)) if word in others else ()
+
+
+@cache
+def _load_regional_pairs() -> dict[str, dict[str, str]]:
+    pairs: dict[str, dict[str, str]] = defaultdict(dict)
+    for line in read_list(REGIONAL_PAIRS_FILE):
+        for word, other in permutations(line.split()):
+            pairs[word[:_PREFIX_CHARS]][word] = other
+    return pairs

@@ -4,6 +4,8 @@ import logging
 from dataclasses import replace
 from itertools import zip_longest
 
+from aggregator.config import Config
+from aggregator.crawl.specs.project_sites import list_site_sources
 from aggregator.index.base import Index
 from aggregator.index.post_checksums import edition_checksums, post_checksums, text_checksums
 from aggregator.index.takedowns import (
@@ -13,6 +15,7 @@ from aggregator.index.takedowns import (
     limit_checksums,
     load_takedowns,
     save_takedown,
+    source_checksums,
     url_spellings,
 )
 from aggregator.index.unfinished_takedowns import save_unfinished
@@ -67,3 +70,18 @@ def _list_checksums(index: Index, target: TakedownTarget) -> list[str]:
     for of_same_age in zip_longest(*map(edition_checksums, stories), *map(text_checksums, stories)):
         checksums += filter(None, of_same_age)
     return checksums
+
+
+def with_sources(config: Config, index: Index, takedown: Takedown) -> Takedown:
+    """Return a site's takedown with the sources of its spider, so that a new name doesn't bring the site back.
+
+    Raises IndexUnavailable.
+    A takedown that is repeated keeps what it has recorded, because the spider may have been renamed in the meantime.
+    """
+    earlier = find_earlier_try(index, takedown)
+    if earlier and earlier.sources:
+        return replace(takedown, sources=earlier.sources, sibling_sites=earlier.sibling_sites)
+    urls_by_site = list_site_sources(config)
+    takedown = replace(takedown, sources=source_checksums(urls_by_site.get(takedown.what, ())))
+    siblings = tuple(site for site, urls in urls_by_site.items() if takedown.is_renamed_as(site, urls))
+    return replace(takedown, sibling_sites=siblings)

@@ -1,25 +1,33 @@
-"""Removes what takedowns cover outside the stories of the index: in alerts, digests and the archive."""
+"""Removes what takedowns cover outside the stories of the index: in alerts, digests, corrections and the archive."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Set
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from pathlib import Path
 
 from aggregator.config import Config
+from aggregator.digest.files.folder import find_linked_urls
 from aggregator.digest.redaction import StoryFilter, redact_folder
 from aggregator.errors import ArchiveFull, BadInput
+from aggregator.index.audit_log import load_changes, save_change
 from aggregator.index.base import Index
+from aggregator.index.corrections import BULK_COUNT, KIND, delete_decisions, list_correction_ids
 from aggregator.index.takedowns import normalise_url
 from aggregator.index.unfinished_takedowns import load_unfinished
 from aggregator.operations.corrections.digest_files import open_digest_folder, render_corrected
-from aggregator.operations.takedown.temporary_files import clean_temporary_files
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.page_removal import PageFilter, remove_pages
 from aggregator.pipeline.archive.rewriting import delete_leftovers
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE, ArchivedPage
 from aggregator.pipeline.takedowns.target import TakedownTarget, merge_targets
 from aggregator.utils.file_locks import lock_directory
+from aggregator.utils.part_files import delete_abandoned_parts, is_own_part_file
 from aggregator.utils.urls import story_id
+
+CORRECTION_TEXT = "Corrected a story that was later taken down"
+BULK_CORRECTION_TEXT = "Corrected a selection of {count:,}, of which a story was later taken down"
+MAX_READ_CHARS = 16 << 20  # far more than a digest has
 
 
 class TraceFilter:
@@ -55,7 +63,7 @@ class TraceFilter:
 def clean_digests(config: Config, index: Index, now: datetime, is_unwanted: StoryFilter, *, dry_run: bool) -> int:
     """Return how many digests had the story. Raises BadInput for a file after it has cleaned all others."""
     # These come first, so that a file which gets its final name meanwhile is found under that name.
-    failures = [] if dry_run else clean_temporary_files(config.digest_dir, is_unwanted)
+    failures = [] if dry_run else _clean_temporary_files(config.digest_dir, is_unwanted)
     render = partial(render_corrected, config, index, now)
     digests = redact_folder(open_digest_folder(config, index), is_unwanted, render, dry_run)
     if failures:
@@ -98,3 +106,41 @@ def _count_pages(path: Path, is_unwanted: PageFilter) -> int:
         return sum(map(is_unwanted, runs.read_records(path, any_order=True)))
     except FileNotFoundError:  # its crawl has ended, and cleans it
         return 0
+
+
+def redact_corrections(index: Index, story_ids: Set[str]) -> None:
+    """Remove what corrections hold of these stories, because a text or a query may have a name from one.
+
+    The log keeps who made a correction and when.
+    """
+    entries = [entry for entry in index.list_entries(KIND) if entry.key in story_ids]
+    correction_ids = {*list_correction_ids(entry) for entry in entries}
+    for change in load_changes(index):
+        if change.topic == "story" and change.details.get("story") in story_ids:
+            save_change(index, replace(change, text=CORRECTION_TEXT))
+        elif BULK_COUNT in change.details and change.id in correction_ids:
+            save_change(index, replace(change, text=BULK_CORRECTION_TEXT.format(count=change.details[BULK_COUNT])))
+    for entry in entries:  # last, because only they lead to a correction of many stories
+        delete_decisions(index, entry.key)
+
+
+def _clean_temporary_files(digest_dir: Path, is_unwanted: StoryFilter) -> list[str]:
+    """Delete our abandoned temporary files. Return an error message for each other one that may have the story."""
+    advice = "wait until it has been written, or delete it if nothing is writing it, and repeat the takedown"
+    remaining = delete_abandoned_parts(digest_dir)
+    suspects = [path for path in remaining if _may_have_story(path, is_unwanted)]
+    return [f"the temporary file {str(path)!r} may have the story; {advice}" for path in suspects]
+
+
+def _may_have_story(path: Path, is_unwanted: StoryFilter) -> bool:
+    """Judge a file by its links. If one of ours shows none, nothing rules the story out."""
+    try:
+        with path.open(encoding="utf-8", errors="replace") as file:
+            urls = find_linked_urls(file.read(MAX_READ_CHARS))
+    except FileNotFoundError:  # it has its final name now
+        return False
+    except OSError:
+        urls = set()
+    if not urls:
+        return is_own_part_file(path)
+    return any(is_unwanted("", url) for url in urls)

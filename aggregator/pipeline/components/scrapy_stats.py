@@ -10,7 +10,7 @@ from aggregator.fetch.failure_stats import SUCCEEDED_STAT, count_failed_requests
 from aggregator.pipeline.plain_spiders import is_news_spider, is_own_plain_spider
 from aggregator.pipeline.signals import RUN_JOINED, SITE_FINISHED
 from aggregator.pipeline.stats.counts import CrawlCounts
-from aggregator.pipeline.stats.problems import describe_failed_crawl, describe_gap
+from aggregator.pipeline.stats.site_summary import describe_failed_crawl, describe_gap
 lazy from aggregator.pipeline.run import Run
 
 log = logging.getLogger(__name__)

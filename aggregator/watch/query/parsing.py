@@ -25,7 +25,7 @@ from aggregator.search.interpretation.interpreting import interpret_query
 from aggregator.search.interpretation.parsing import follow_merges, parse_words
 from aggregator.search.interpretation.urls import contains_url
 from aggregator.search.meaning import Chip, SynonymUse
-from aggregator.search.names.lookup import build_lookup, describe_unknown_names, list_headline_names
+from aggregator.search.names.lookup import build_describer, build_lookup, describe_unknown_names, list_headline_names
 from aggregator.search.names.name_recognition import NameRecogniser
 from aggregator.search.names.namesakes import describe_alias
 from aggregator.search.names.rosters import with_rosters
@@ -33,6 +33,7 @@ from aggregator.search.names.surnames import keep_names_apart
 from aggregator.search.words.own_synonyms import NO_SYNONYMS, OwnSynonyms, load_synonyms
 from aggregator.search.words.times import note_ambiguous_date, split_time
 from aggregator.utils.days import Clock
+from aggregator.utils.printable import sanitize
 from aggregator.watch.query.old_queries import keep_people, keep_word_forms
 from aggregator.watch.query.other_names import OtherNames
 from aggregator.watch.query.respelled_names import keep_respelled_subjects
@@ -267,3 +268,14 @@ def _parse_without_time(text: str, lookup: Lookup, now: datetime) -> tuple[Parse
     return parse_words(phrase.rest, lookup), (
         f"{phrase.expression!r} is ignored, because a watch reports only new stories.",
     )
+
+
+def describe_query(index: Index, parser: WatchQueryParser, query: str, clock: Clock) -> str:
+    """Say what a query looks for, as in "stories about Odessa Quill". An invalid query is returned as it is."""
+    try:
+        parsed = parser.parse(query)
+        describer = build_describer(clock, lambda id: parser.gazetteer().person(id).name, index)
+        sentence = describer.sentence(parsed.parsed, parsed.chips)
+    except BadInput, UnknownPerson:
+        return sanitize(query)
+    return sanitize(sentence[0].lower() + sentence[1:].removesuffix("."))

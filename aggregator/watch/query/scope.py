@@ -1,5 +1,6 @@
 """What the query of a watch asks for, beyond the stories that it matches."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Self
 
@@ -54,3 +55,8 @@ class WatchScope:
 
 def _names_event(condition: Node) -> bool:
     return isinstance(condition, Exact) and condition.field in ("cluster", "thread")
+
+
+def people_in_query(node: Node) -> Iterator[str]:
+    """The ids of the people whom a query looks for, without those whom it excludes."""
+    return wanted_values(node, "celebrity", "about")

@@ -10,8 +10,7 @@ from aggregator.index.query.rosters import find_rosters
 from aggregator.people import Gazetteer
 from aggregator.search.words.own_synonyms import NO_SYNONYMS, OwnSynonyms
 from aggregator.utils.days import Clock
-from aggregator.watch.query.descriptions import describe_query
-from aggregator.watch.query.parsing import WatchQuery, WatchQueryParser
+from aggregator.watch.query.parsing import WatchQuery, WatchQueryParser, describe_query
 from aggregator.watch.report import CoverageReport, build_report
 from aggregator.watch.report.building import EVERYTHING, MAX_NAMES, MAX_PEOPLE, ReportSubject, name_rosters
 from aggregator.watch.report.names import (

@@ -12,7 +12,7 @@ from aggregator.channels.subscriptions import MailSubscription, find_subscriptio
 from aggregator.digest.drafts import start_digest
 from aggregator.errors import AggregatorError
 from aggregator.watch import list_watches
-from aggregator.watch.recipients import confirm_address
+from aggregator.watch.store import confirm_address
 from aggregator.web.context import AppContext
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.requests.dependencies import CurrentContext, digest_service

@@ -1,9 +1,10 @@
-"""Limits the request rate of each client."""
+"""Limits the rate of requests of each client and each key, and that of failed sign-ins."""
 
 import ipaddress
 import threading
 import time
 from collections.abc import Callable
+from typing import NamedTuple, Self
 
 from cachetools import LRUCache
 from starlette.types import ASGIApp, Receive, Scope, Send
@@ -13,6 +14,8 @@ from aggregator.web.requests.problem import Problem
 BURST_S = 10.0  # a bucket holds this many seconds of requests: a page with its style sheet and a few clicks
 MAX_CLIENTS = 10_000  # the least recently seen client is forgotten first
 IPV6_PREFIX_BITS = 64  # one customer has at least a whole network of this size
+KEY_RATE_SHARE = 0.1  # of WEB_RATE that one key may use: validating a change to the gazetteer takes a second
+MAX_FAILURES = 5  # sign-ins of one client in a row; after that, one attempt a minute
 
 
 class TokenBuckets:
@@ -66,3 +69,17 @@ def client_key(scope: Scope) -> str:
     except ValueError:
         return str(host)[:100]
     return str(ipaddress.ip_network((address, IPV6_PREFIX_BITS), strict=False)) if address.version == 6 else host
+
+
+class Limits(NamedTuple):
+    """requests: by client. keys: the requests that need an API key, by its name. sign_ins: failed ones, by client."""
+
+    requests: TokenBuckets
+    keys: TokenBuckets
+    sign_ins: TokenBuckets
+
+    @classmethod
+    def of(cls, web_rate: float) -> Self:
+        """Return the limits for this value of the setting WEB_RATE."""
+        sign_ins = TokenBuckets(1 / 60, capacity=MAX_FAILURES)
+        return cls(TokenBuckets(web_rate), TokenBuckets(KEY_RATE_SHARE * web_rate), sign_ins)

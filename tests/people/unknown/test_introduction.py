@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.people.unknown.introduction import find_introduction
+from aggregator.people.unknown.introduction import MAX_EXCERPT_CHARS, find_introduction, sentence
 from tests.support.stories import make_story
 
 IDA = "Ida Umber"
@@ -32,3 +32,25 @@ def test_the_title_is_returned_if_the_story_lacks_the_name() -> None:
     introduction = find_introduction(IDA, make_story("a", "Of somebody else", "Rain fell."))
     assert introduction.confidence == 0.0
     assert introduction.sentence == "Of somebody else"
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [
+        ("The day began. Ida Umber-O’Dell sang. It rained.", "Ida Umber-O’Dell sang."),
+        ("The day began.\n\nThen Ída  Umber-O'Dell\nsang", "Then Ída Umber-O'Dell"),
+        ("“It rains.” The day of Ida Umber-O’Dell’s song", "The day of Ida Umber-O’Dell’s song"),
+        ("Idas Umber-O’Dells sang.", "The title"),
+        ("", "The title"),
+    ],
+)
+def test_the_sentence_that_has_the_name_is_found(body: str, expected: str) -> None:
+    assert sentence("Ida Umber-O’Dell", make_story("a", "The title", body)) == expected
+
+
+def test_a_long_sentence_is_cut_around_the_name() -> None:
+    excerpt = sentence("Ida Umber", make_story("a", "", "one two " * 100 + "Ida Umber " + "three four " * 100))
+    assert "Ida Umber" in excerpt
+    assert len(excerpt) <= MAX_EXCERPT_CHARS + 4
+    assert excerpt.startswith("… ")
+    assert excerpt.endswith(" …")

@@ -12,7 +12,7 @@ from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry, Group
 from aggregator.utils.days import Clock
 from aggregator.watch import WatchQueryParser
-from aggregator.watch.query.following import people_in_query
+from aggregator.watch.query.scope import people_in_query
 from aggregator.watch.report import CoverageReport, build_report, render_text
 from aggregator.watch.report.building import UnknownName, find_subjects
 from aggregator.watch.report.rendering import report_query

@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Callable, Container, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from pathlib import Path
@@ -11,7 +11,6 @@ from typing import Any, TextIO
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.entry import OTHER_OCCUPATION, PRIVATE
 from aggregator.people.gazetteer.imports import plain_lists
-from aggregator.people.gazetteer.imports.columns import COLUMNS
 from aggregator.people.gazetteer.imports.occupations import normalize_occupations
 from aggregator.people.gazetteer.imports.plain_names import is_honour
 from aggregator.people.spelling.fold import key
@@ -21,6 +20,7 @@ from aggregator.utils.files import readable_file
 from aggregator.utils.json_lists import BadItem, read_items
 from aggregator.utils.tables import Row as TableRow
 from aggregator.utils.tables import parse_integer
+from aggregator.utils.wordlists import read_sections
 
 QUERY = Path(__file__).parent.parent / "wikidata.rq"  # for Wikidata's query service
 CHUNK_CHARS = 1 << 16
@@ -41,6 +41,8 @@ _UNKNOWN_DATE = re.compile(r"t[0-9]+|_:.*|.*/genid/.*|[^0-9]*")  # Wikidata's "u
 _FOOTNOTE = re.compile(r"\[[^\[\]]{1,20}\]")  # "[1]" or "[citation needed]" in a table copied from Wikipedia
 _TRAILING_NOTE = re.compile(r"(?<=\S) ?\([^()]*\)\s*$")  # "(actor)" or "(born 1994)"
 _NAME_SUFFIX = re.compile(r"(?:jr|sr|ii|iii|iv|v|phd|md|obe|mbe|the\b.*)\.?", re.I)  # may follow a comma in a name
+COLUMNS: Mapping[str, tuple[str, ...]] = read_sections(Path(__file__).with_name("columns.txt"))
+"""The accepted headers for each field, the preferred one first. "person" holds names or Wikidata items."""
 
 
 @dataclass(frozen=True, slots=True)

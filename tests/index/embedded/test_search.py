@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot
-from aggregator.index.embedded.snapshots import KEEP_ALIVE_S, MAX_SNAPSHOTS, SnapshotCache
+from aggregator.index.embedded.search import KEEP_ALIVE_S, MAX_SNAPSHOTS, SnapshotCache
 
 
 @pytest.fixture

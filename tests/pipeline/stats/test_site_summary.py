@@ -6,9 +6,8 @@ from dataclasses import replace
 import pytest
 
 from aggregator.pipeline.stats.counts import CrawlCounts
-from aggregator.pipeline.stats.problems import describe_failed_crawl, describe_gap
 from aggregator.pipeline.stats.site_status import SiteState
-from aggregator.pipeline.stats.site_summary import format_advice, group_sites
+from aggregator.pipeline.stats.site_summary import describe_failed_crawl, describe_gap, format_advice, group_sites
 
 FETCHED = CrawlCounts(sources=1, discovered=3, fetched=3)
 GOOD = replace(FETCHED, new=3)

@@ -4,7 +4,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.digest import compose, gather
-from aggregator.digest.building.top_events import find_top_events as found
+from aggregator.digest.live import find_top_events as found
 from aggregator.index import Index
 from aggregator.search.ranking import candidates
 from aggregator.search.ranking.reader import ReaderProfile
