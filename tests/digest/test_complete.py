@@ -15,7 +15,7 @@ from lxml import etree
 from aggregator.channels.chat import chat_payloads
 from aggregator.digest import StoredDigest, render
 from aggregator.digest.formats import FILE_FORMATS
-from aggregator.digest.layout.clip_parts import list_shorter
+from aggregator.digest.layout.clip_parts import list_forms
 from aggregator.digest.sending import messages
 from aggregator.model import Notice
 from aggregator.people.gazetteer.notation import slug
@@ -96,7 +96,7 @@ def test_every_story_is_linked_or_counted_under_each_of_its_names(agency, rng, n
         edition = agency.digest(day)
         stories = [story for event in events for story in event]
         rows = {(row["person"], row["url"]) for row in csv.DictReader(StringIO(render(edition, "csv")))}
-        for shortened in (edition, *list_shorter(edition)):
+        for shortened in list_forms(edition):
             text = render(shortened, "markdown")
             for name in names or (STAR, SMALL, QUIET):
                 own = [story for story in stories if slug(name) in story.subject_ids]
@@ -174,7 +174,7 @@ def test_more_lines_are_printed_for_a_raised_setting_and_for_several_days(agency
 def test_no_denial_is_only_counted_and_denials_come_first(agency):
     denials = [make_denial(f"no{number}", f"{STAR} denies the {THINGS[number]}") for number in range(15)]
     agency.add(*denials, *make_many(30))
-    *_, shortest = list_shorter(agency.digest())
+    *_, shortest = list_forms(agency.digest())
     for edition in (agency.digest(), shortest):
         text = render(edition, "markdown")
         assert list_linked(denials, text) == denials

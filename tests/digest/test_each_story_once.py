@@ -9,7 +9,7 @@ from aggregator.channels import Sender, parse_channel
 from aggregator.channels.message import NotDelivered
 from aggregator.digest import file_name, render
 from aggregator.digest.delivery import send_digest
-from aggregator.digest.layout.clip_parts import list_shorter
+from aggregator.digest.layout.clip_parts import list_forms
 from aggregator.digest.sending import messages
 from aggregator.model import Notice
 from aggregator.watch import update_watch
@@ -74,7 +74,7 @@ def make_night(count):
 def test_a_story_that_the_first_name_has_no_line_for_is_printed_under_the_second(agency):
     duet = make_news("duet", f"{STAR} and {SMALL} sing a duet", at=NIGHT + HOUR)
     agency.add(FERRY, duet, *(make_news(thing, f"{STAR} and the {thing}", at=NIGHT) for thing in THINGS[:3]))
-    for edition in (agency.digest(), *list_shorter(agency.digest())):
+    for edition in list_forms(agency.digest()):
         text = render(edition, "markdown")
         assert duet.title in under(SMALL, text)
         assert f"1 story under {SMALL}." in under(STAR, text)

@@ -56,12 +56,14 @@ def arrange_clips(edition: Edition) -> Arrangement:
     return Arrangement(parts, size, minutes, tuple(_name_the_rest(edition)))
 
 
-def list_shorter(edition: Edition) -> Iterator[Edition]:
-    """Yield a complete edition with half as many lines for each person, again and again, down to one line."""
+def list_forms(edition: Edition) -> list[Edition]:
+    """Return an edition, and if it is complete, forms with half as many lines for each person, down to one line."""
+    forms = [edition]
     max_lines = max((line.max_lines for line in edition.roster), default=0)
     while max_lines > 1:
         max_lines //= 2
-        yield replace(edition, roster=tuple(replace(line, max_lines=max_lines) for line in edition.roster))
+        forms.append(replace(edition, roster=tuple(replace(line, max_lines=max_lines) for line in edition.roster)))
+    return forms
 
 
 def _sort_people(edition: Edition) -> list[RosterLine]:

@@ -1,13 +1,13 @@
 """Records which digests were sent to which channel, so that none is sent twice."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from hashlib import blake2b
 from typing import Literal
 from uuid import uuid4
 
-from aggregator.channels.message import NotDelivered
+from aggregator.channels.message import Message, NotDelivered
 from aggregator.channels.retries import RetryDecision, RetryPolicy
 from aggregator.index import Index
 from aggregator.model import from_dict, to_dict
@@ -132,6 +132,36 @@ class DigestLog:
     def should_send(self, day: date, now: datetime, *, resend: bool, ignore_backoff: bool) -> bool:
         attempt = self._attempt(day)
         return attempt is None or not attempt.blocks_sending(now, resend=resend, ignore_backoff=ignore_backoff)
+
+    def send_once(
+        self,
+        day: date,
+        message: Message,
+        now: datetime,
+        send: Callable[[Message], None],
+        suspend: Callable[[NotDelivered], None],
+        first_day: date | None = None,
+        *,
+        resend: bool = False,
+        ignore_backoff: bool = False,
+        is_alone: bool = False,
+    ) -> bool:
+        """Send the message of a day, and record how that went. Returns False if it must not be sent now.
+
+        The attempt is stored before it is made, so that after a crash the message is resent with the same id. If `send`
+        raises NotDelivered, so does this, after it has called `suspend` for a channel that wants no more messages.
+        """
+        id = self.record_start(day, message.id, now, resend=resend, ignore_backoff=ignore_backoff, is_alone=is_alone)
+        if id is None:
+            return False
+        try:
+            send(replace(message, id=id))
+        except NotDelivered as error:
+            if self.record_failure(day, error, now).should_stop:
+                suspend(error)
+            raise
+        self.record_end(day, "delivered", now, first_day=first_day)
+        return True
 
     def record_start(
         self, day: date, message_id: str, now: datetime, *, resend: bool, ignore_backoff: bool, is_alone: bool = False

@@ -13,7 +13,7 @@ from aggregator.channels.message import PICTURE
 from aggregator.config.settings import ENGLISH
 from aggregator.config.translation import use_language
 from aggregator.digest import Edition, render
-from aggregator.digest.layout.clip_parts import list_shorter
+from aggregator.digest.layout.clip_parts import list_forms
 from aggregator.digest.rendering.render import format_period, render_subject
 from aggregator.digest.sending.chat import list_chat_items
 
@@ -35,7 +35,7 @@ def digest_message(
     content_id = PICTURE if picture else ""
     render_part = partial(render, is_mail=True, name=name, templates_dir=templates_dir, language=language)
     render_html = partial(render_part, form="html", images=images, web=web, picture=content_id)
-    forms = [edition, *list_shorter(edition)]
+    forms = list_forms(edition)
     mail_form, html = _fit_into_mail(forms, render_html)
     text = render_part(forms[mail_form], "text", web=web if edition.is_complete else "")
     with use_language(language):
@@ -63,8 +63,7 @@ def digest_message(
 
 def find_delivered_form(edition: Edition, message: Message, channel: Channel) -> Edition:
     """Return the form of an edition that its message has in a channel. For a chat, that is the shortest it may get."""
-    forms = [edition, *list_shorter(edition)]
-    return forms[message.mail_form if channel.kind == "mail" else -1]
+    return list_forms(edition)[message.mail_form if channel.kind == "mail" else -1]
 
 
 def _fit_into_mail(forms: Sequence[Edition], render_html: Callable[..., str]) -> tuple[int, str]:

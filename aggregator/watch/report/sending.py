@@ -3,9 +3,9 @@
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date, datetime
-from functools import cache
+from functools import cache, partial
 
-from aggregator.channels import Message, Sender
+from aggregator.channels import Channel, Message, Sender
 from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.digest.sending.log import DigestLog
@@ -67,25 +67,23 @@ def send_due_reports(
     """
     compose = cache(compose)
     suspended = find_suspended(index, watch)
+
+    def send(channel: Channel, message: Message) -> None:
+        sender.send(message, channel, signing_keys(index, watch.name)(channel.text), now)
+
     for channel in watch.parsed_channels:
         if channel.kind == "feed" or channel.text in suspended:
             continue
         deliveries = delivery_log(index, watch, channel.text)
+        suspend = partial(suspend_channel, index, watch, channel, now=now)
         # A later report waits for an earlier one, because the log takes all days before a sent one for done.
         for day in list_due_days(watch, deliveries, now):
             if not deliveries.should_send(day, now, resend=False, ignore_backoff=False):
                 break
-            message = compose(day)
-            message_id = deliveries.record_start(day, message.id, now, resend=False, ignore_backoff=False)
-            if message_id is None:  # another process has taken this delivery
-                break
-            key_for = signing_keys(index, watch.name)
             try:
-                sender.send(replace(message, id=message_id), channel, key_for(channel.text), now)
+                if not deliveries.send_once(day, compose(day), now, partial(send, channel), suspend):
+                    break  # another process has taken this delivery
             except NotDelivered as error:
-                if deliveries.record_failure(day, error, now).should_stop:
-                    suspend_channel(index, watch, channel, error, now)
                 yield f"{watch.name}: the report was not sent to {channel.display_name}: {error}"
                 break
-            deliveries.record_end(day, "delivered", now)
             yield NO_ERROR

@@ -2,11 +2,13 @@
 
 import pytest
 
+from aggregator.channels.message import Message, NotDelivered, Unsubscribed
 from aggregator.digest.sending.log import FIRST_BACKOFF, MAX_AHEAD, SENDING_TIMEOUT, DigestAttempt, DigestLog
 from tests.support.durations import DAY, MINUTE
 from tests.support.newsroom import NOON
 
 TODAY = NOON.date()
+MESSAGE = Message("first", NOON, "digest", "A subject", "A text", "<p>A text", {})
 
 
 @pytest.fixture
@@ -94,3 +96,26 @@ def test_each_failure_doubles_the_backoff(log):
         log.record_end(TODAY, "failed", NOON)
     assert not log.should_send(TODAY, NOON + FIRST_BACKOFF, resend=False, ignore_backoff=False)
     assert log.should_send(TODAY, NOON + 2 * FIRST_BACKOFF, resend=False, ignore_backoff=False)
+
+
+def test_a_message_is_recorded_before_it_is_sent_and_is_sent_once(log):
+    states = []
+    results = [
+        log.send_once(TODAY, MESSAGE, NOON, lambda _: states.append(log.get_state(TODAY)), pytest.fail)
+        for _ in range(2)
+    ]
+    assert results == [True, False]
+    assert states == ["sending"]
+    assert log.get_state(TODAY) == "delivered"
+
+
+@pytest.mark.parametrize(("error", "expected"), [(NotDelivered("later"), []), (Unsubscribed("gone"), ["failed"])])
+def test_a_failure_is_recorded_before_a_channel_that_wants_no_more_is_suspended(log, error, expected):
+    def refuse(message):
+        raise error
+
+    states = []
+    with pytest.raises(NotDelivered):
+        log.send_once(TODAY, MESSAGE, NOON, refuse, lambda _: states.append(log.get_state(TODAY)))
+    assert states == expected
+    assert log.get_state(TODAY) == "failed"
