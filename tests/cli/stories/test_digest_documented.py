@@ -15,7 +15,7 @@ from tests.support.project import ROOT
 
 PAGE = (ROOT / "docs" / "formats.md").read_text(encoding="utf-8")
 SECTION = PAGE.partition("\n## Digests\n")[2].partition("\n## ")[0]
-DIGEST_TABLE, EVENT_TABLE, CSV_TABLE = re.findall(r"(?:^\| `.*\n)+", SECTION, re.MULTILINE)
+DIGEST_TABLE, EVENT_TABLE, _, CSV_TABLE = re.findall(r"(?:^\| `.*\n)+", SECTION, re.MULTILINE)
 DATE = ("--date", "2026-11-20")
 
 
