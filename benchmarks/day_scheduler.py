@@ -15,7 +15,7 @@ from aggregator.crawl.schedule.job import CRAWL
 from aggregator.crawl.schedule.timing.history import KIND, JobHistory, JobRecord
 from aggregator.crawl.schedule.timing.plan import RELOAD_S
 from aggregator.index import Index
-from aggregator.model import to_dict
+from aggregator.serialization import to_dict
 from aggregator.utils.store.entries import update_entry
 from benchmarks.crawl_setup import ROOT
 from benchmarks.resources import measure_command

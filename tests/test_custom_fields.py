@@ -12,9 +12,10 @@ from hypothesis import strategies as st
 import aggregator
 from aggregator.custom_fields import MAX_KEYS, clean_custom
 from aggregator.index import open_index
-from aggregator.model import HEADLINE, Story, from_json, to_dict, to_json
+from aggregator.model import HEADLINE, Story
 from aggregator.pipeline.exporting.exports import story_to_dict
 from aggregator.revisions.merge import combine_stories, merge_story
+from aggregator.serialization import from_json, to_dict, to_json
 from tests.support.backends import fill_index
 from tests.support.project import Project
 from tests.support.stories import make_story

@@ -8,13 +8,14 @@ import pytest
 from aggregator.crawl.schedule.crawl_leases import measure_rhythm
 from aggregator.digest.building.updates import update_edition
 from aggregator.index.query.nodes import Everything
-from aggregator.model import Notice, Page, Story, to_json
+from aggregator.model import Notice, Page, Story
 from aggregator.operations.health import check_health
 from aggregator.operations.health.disk import forecast_disk
 from aggregator.operations.health.quality import measure_quality
 from aggregator.pipeline.archive.runs import QUARANTINE, ArchiveWriter
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.stats.history import end_empty_quarantines, load_histories, record_crawl
+from aggregator.serialization import to_json
 from aggregator.watch.alerts.event_loader import MAX_FIRST_STORIES, MAX_LAST_STORIES, EventLoader, fingerprint_stories
 from aggregator.web.views.arrivals import _build_query
 from tests.support.backups import make_config_in

@@ -5,7 +5,8 @@ from typing import Any, BinaryIO
 
 from aggregator.attribution.attributor import Attributor
 from aggregator.errors import BadInput
-from aggregator.model import Attribution, Claim, Evidence, to_dict
+from aggregator.model import Attribution, Claim, Evidence
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.jsonlines import Line
 

@@ -15,7 +15,7 @@ from aggregator.channels.subscriptions import SECRET_BYTES, find_unsubscribed_se
 from aggregator.config import Config
 from aggregator.config.settings import DEFAULT_WEB_NAME
 from aggregator.config.translation import gettext, use_language
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, update_entry
 
 KIND = "consent"  # of the entries in the key-value store

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from itertools import count
 from typing import Any
 
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, is_valid_key, update_entry
 
 log = logging.getLogger(__name__)

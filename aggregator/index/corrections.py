@@ -10,8 +10,9 @@ from functools import partial
 
 from aggregator.clusters.dedupe.assignments import MANUAL_PREFIX
 from aggregator.index.base import Index
-from aggregator.model import Correction, Story, from_dict, to_dict
+from aggregator.model import Correction, Story
 from aggregator.revisions.corrections import with_corrections
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import StoreEntry, update_entry
 
 KIND = "correction"  # of the entries in the key-value store, which are under the id of the story

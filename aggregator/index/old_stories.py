@@ -4,8 +4,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from aggregator.model import Story, to_dict
+from aggregator.model import Story
 from aggregator.reading.declared_publisher import is_copyright_notice
+from aggregator.serialization import to_dict
 lazy from aggregator.claims.stage import refresh_claim  # loads the extraction stack, which a search does not need
 
 CLAIM_FIELDS = frozenset({"main_claim", "evidence"})

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from aggregator.model import from_dict
+from aggregator.serialization import from_dict
 from aggregator.utils.store.entries import KeyValueStore, read_entries
 
 DISCOVERY_KIND = "sources"  # of the entries in the key-value store in which crawls keep their `DiscoveryState`

@@ -12,7 +12,7 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.index.query.nodes import Exact, Node, Phrase, any_of
 from aggregator.index.query.visibility import ALL_STORED, including_hidden
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 from aggregator.version import __version__
 

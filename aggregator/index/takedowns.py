@@ -9,7 +9,8 @@ from typing import Self
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.index.post_checksums import edition_checksums, post_checksums, text_checksums
-from aggregator.model import Page, Story, from_dict, to_dict
+from aggregator.model import Page, Story
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, StoreEntry, read_entries, update_entry
 from aggregator.utils.urls import BadUrl, canonical, story_id
 

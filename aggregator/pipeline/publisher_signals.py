@@ -8,7 +8,8 @@ from typing import Any, Self
 from urllib.parse import urlsplit
 
 from aggregator.fetch.content_signals import TDM_RESERVATION, ContentSignal, allows, page_reserves_mining
-from aggregator.model import Page, from_dict, to_dict
+from aggregator.model import Page
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 
 KIND = "signals"  # of the entries in the key-value store; their keys are hosts

@@ -13,7 +13,7 @@ from uuid import uuid4
 from aggregator.channels.address import parse_channel
 from aggregator.errors import AggregatorError
 from aggregator.index import Index, StoreEntry
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.watch.bulletin import AlertHistory, OutgoingBulletin
 from aggregator.watch.store import ALERT_KIND, MAX_ATTEMPTS, WATCH_KIND, list_watches
 

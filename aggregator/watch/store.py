@@ -14,7 +14,7 @@ from aggregator.channels.subscriptions import delete_subscriptions, has_unsubscr
 from aggregator.channels.webhook import SECRET_PREFIX, new_secret
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index, StoreEntry
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import update_entry
 from aggregator.watch.watch import Watch, normalise_channels
 

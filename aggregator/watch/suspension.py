@@ -10,7 +10,7 @@ from typing import Any
 from aggregator.channels import Channel
 from aggregator.channels.message import NotDelivered
 from aggregator.index import Index
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import StoreEntry, update_entry
 from aggregator.watch.bulletin_delivery import MAX_ERROR_CHARS
 from aggregator.watch.state import ChannelFailure, WatchState, load_state

@@ -11,8 +11,9 @@ from aggregator.clusters.dedupe.assignments import profile_from_dict
 from aggregator.clusters.lead import LEAD_CHARS, lead_of
 from aggregator.config import Config
 from aggregator.index import open_index
-from aggregator.model import Story, to_dict
+from aggregator.model import Story
 from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.serialization import to_dict
 from tests.support.stories import make_story
 
 BEACH, DINNER = "Zora Quill relaxes on a windy beach", "Zora Quill leaves a late dinner"

@@ -2,7 +2,8 @@ import math
 
 from aggregator.clusters import profile
 from aggregator.clusters.profiles import MAX_LOOKUP_TERMS, MAX_TERMS
-from aggregator.model import Profile, TaggedPerson, from_dict, to_dict
+from aggregator.model import Profile, TaggedPerson
+from aggregator.serialization import from_dict, to_dict
 from tests.support.cluster_inputs import BAKERY, make_title_and_body
 
 ODALYS = TaggedPerson("odalys-merrowick", "Odalys Merrowick", "about", 0.9)

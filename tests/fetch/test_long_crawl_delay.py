@@ -15,7 +15,8 @@ from aggregator.fetch.pictures import PictureCache
 from aggregator.fetch.throttle import HostThrottle
 from aggregator.index import open_index
 from aggregator.index.poll_history import DISCOVERY_KIND
-from aggregator.model import HEADLINE, from_dict
+from aggregator.model import HEADLINE
+from aggregator.serialization import from_dict
 from tests.support.mock_site import MockResponse, MockSite
 from tests.support.project import Project
 

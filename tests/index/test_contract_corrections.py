@@ -19,9 +19,10 @@ from aggregator.index.maintenance import migrate_index
 from aggregator.index.query.nodes import Everything, Exact, Node, Words
 from aggregator.index.retag_queue import RetagTask
 from aggregator.index.takedowns import Takedown
-from aggregator.model import Correction, TaggedPerson, to_json
+from aggregator.model import Correction, TaggedPerson
 from aggregator.operations.corrections.corrector import Action, Corrector
 from aggregator.operations.takedown.forget import take_down
+from aggregator.serialization import to_json
 from tests.support.backends import temporary_server_index
 from tests.support.lawsuit_story import LAWSUIT, UNRELATED_STORIES, load_story
 from tests.support.newsroom import NOON, ODALYS, make_full_story

@@ -12,9 +12,9 @@ from typing import Any
 import psutil
 import pytest
 
-from aggregator.model import to_dict
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.runs import DONE, INCOMING
+from aggregator.serialization import to_dict
 from tests.support.invented_events import make_events
 from tests.support.mock_site import MockSite
 from tests.support.project import LONG_AGO, Project, RunningCommand, wait_until

@@ -24,9 +24,9 @@ import settings
 from aggregator.cli.commands import LazyCommands
 from aggregator.index import Index, open_index
 from aggregator.index.query.nodes import Everything
-from aggregator.model import to_dict
 from aggregator.pipeline.archive.compaction import MIN_AGE, compact
 from aggregator.pipeline.exporting.exports import EXPORT_FIELDS
+from aggregator.serialization import to_dict
 from docs.python_reference import NAMES, field_names, supported_members
 from tests.support.backends import temporary_server_index
 from tests.support.openapi_routes import list_routes

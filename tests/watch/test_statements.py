@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from aggregator.model import Story, to_dict
+from aggregator.model import Story
+from aggregator.serialization import to_dict
 from aggregator.watch.alerts.redaction import redact_alerts
 from aggregator.watch.alerts.rendering import render_bulletin, render_feed
 from aggregator.watch.bulletin import Alert, Bulletin, Delivery, OutgoingBulletin

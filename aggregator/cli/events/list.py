@@ -20,12 +20,13 @@ from aggregator.cli.terminal.formatting import (
 from aggregator.cli.terminal.output import print_lines, print_message, spinner, stdout_console
 from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
-from aggregator.model import Cluster, to_dict
+from aggregator.model import Cluster
 from aggregator.search.analytics.cluster_loading import load_cluster, regroup
 from aggregator.search.event_lists import ChosenEvents, list_events, looks_back
 from aggregator.search.ranking.caveat_reading import read_caveats_by_id
 from aggregator.search.ranking.caveats import Caveats
 from aggregator.search.sites import load_site_names
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize

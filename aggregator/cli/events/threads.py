@@ -17,11 +17,12 @@ from aggregator.cli.terminal.output import print_lines, print_message, stdout_co
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import thread_corrections
-from aggregator.model import Thread, ThreadEvent, to_dict
+from aggregator.model import Thread, ThreadEvent
 from aggregator.search.ranking.caveat_reading import read_caveats_by_id
 from aggregator.search.ranking.caveats import Caveats
 from aggregator.search.sites import load_site_names
 from aggregator.search.threads import find_threads, get_thread
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize

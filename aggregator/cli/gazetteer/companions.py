@@ -13,10 +13,10 @@ from aggregator.cli.gazetteer.edit import apply_change
 from aggregator.cli.terminal.formatting import add_row, format_day, make_table, pluralize
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
-from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.operations import AddCompanions
 from aggregator.search.analytics.companions import Companion, CompanionReport, find_companions, frequent_companions
 from aggregator.search.context import SearchContext
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.counts import sparkline
 

@@ -17,10 +17,10 @@ from aggregator.cli.terminal.formatting import format_day, indent, pluralize
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.errors import BadGazetteer, BadInput
-from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.search.analytics.newcomers import Proposal, Proposals, reason
 from aggregator.search.context import SearchContext
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.printable import sanitize
 

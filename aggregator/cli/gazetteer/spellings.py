@@ -12,11 +12,12 @@ from aggregator.cli.gazetteer.edit import Reason, apply_change
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.model import Person, to_dict
+from aggregator.model import Person
 from aggregator.operations.corrections.spellings import MatchedSpelling, RemovalPreview, SpellingExample, SpellingReview
 from aggregator.people.gazetteer.changes.operations import SetSpellings
 from aggregator.people.gazetteer.spelling_rules import SpellingRule
 from aggregator.people.spelling.fold import key
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.counts import pluralize
 from aggregator.utils.printable import sanitize

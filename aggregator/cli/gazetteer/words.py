@@ -10,8 +10,8 @@ from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.index.query.nodes import Exact, any_of
-from aggregator.model import to_dict
 from aggregator.search.analytics.terms import count_background, find_typical_terms
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.printable import sanitize
 

@@ -10,9 +10,10 @@ from rich.console import Console
 from rich.text import Text
 
 from aggregator.cli.terminal.formatting import format_time, sanitize_fragment
-from aggregator.model import Edit, Revision, Story, to_dict
+from aggregator.model import Edit, Revision, Story
 from aggregator.revisions.merge import all_revisions
 from aggregator.revisions.worddiff import DiffSegment, Op, diff
+from aggregator.serialization import to_dict
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize
 

@@ -15,12 +15,12 @@ from aggregator.config import Config
 from aggregator.index import IndexResponse, Search
 from aggregator.index.base import IndexCounts
 from aggregator.index.open import without_credentials
-from aggregator.model import to_dict
 from aggregator.operations.health.disk import forecast_disk
 from aggregator.people.gazetteer.version import describe_version, version
 from aggregator.pipeline.archive import runs as archive
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.search.context import SearchContext
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 
 

@@ -25,8 +25,9 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.pagelog import story_at
 from aggregator.index.takedowns import TakedownCache
-from aggregator.model import Story, TaggedPerson, UnlinkedName, to_dict
+from aggregator.model import Story, TaggedPerson, UnlinkedName
 from aggregator.search.sites import find_outlet_names
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize

@@ -13,10 +13,10 @@ from aggregator.cli.arguments.project_index import empty_index_hint, open_projec
 from aggregator.cli.terminal.formatting import add_row, make_table
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
-from aggregator.model import to_dict
 from aggregator.people.facts import is_listed
 from aggregator.search.analytics.trending import Trending, find_trending
 from aggregator.search.context import SearchContext
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 
 MAX_LIMIT = 100  # the analysis compares no more celebrities than this

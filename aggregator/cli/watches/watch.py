@@ -17,7 +17,7 @@ from aggregator.cli.watches.check import check_command, print_suspended_channel,
 from aggregator.config import Config
 from aggregator.errors import BadInput, hide_url_passwords
 from aggregator.index import Index
-from aggregator.model import to_dict
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 from aggregator.watch import Watch, store

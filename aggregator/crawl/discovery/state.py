@@ -14,7 +14,7 @@ from aggregator.crawl.schedule.timing.history import MAX_CLOCK_SKEW
 from aggregator.index import Index
 from aggregator.index.poll_history import DISCOVERY_KIND
 from aggregator.index.takedowns import normalise_url
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import update_entry
 
 KIND = DISCOVERY_KIND

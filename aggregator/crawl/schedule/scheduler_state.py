@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from aggregator.config import Config
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 from aggregator.utils.store.holder import LeaseHolder
 from aggregator.utils.store.lease import SCHEDULER_KIND

@@ -12,7 +12,8 @@ from typing import Any, Self
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.index.query.nodes import Exact
-from aggregator.model import Story, from_dict, to_dict
+from aggregator.model import Story
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.printable import sanitize
 from aggregator.utils.store.entries import StoreEntry, update_entry
 

@@ -14,7 +14,7 @@ from aggregator.digest.contents.edition import Edition
 from aggregator.digest.formats import Format
 from aggregator.digest.storage import write_record
 from aggregator.errors import BadInput
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils import jsonlines
 
 SOURCES_FOLDER = "sources"  # within DIGEST_DIR

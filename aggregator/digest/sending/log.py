@@ -10,7 +10,7 @@ from uuid import uuid4
 from aggregator.channels.message import Message, NotDelivered
 from aggregator.channels.retries import RetryDecision, RetryPolicy
 from aggregator.index import Index
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.days import days_between
 
 KIND = "alert"  # in the key-value store; the state of watches has the same, and removing a watch deletes its logs

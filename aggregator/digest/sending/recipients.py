@@ -9,7 +9,7 @@ from aggregator.channels import Channel, parse_channel
 from aggregator.channels.address import unique_channels
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, BadSetting
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
 
 ENTRY = ("digest_recipients", "general")  # the kind and key in the key-value store

@@ -8,7 +8,8 @@ from datetime import datetime
 from aggregator.index.embedded.database import JSON_LIST, Database, decode_objects
 from aggregator.index.epoch import to_microseconds
 from aggregator.index.pagelog import merge_page_record
-from aggregator.model import PageRecord, to_dict
+from aggregator.model import PageRecord
+from aggregator.serialization import to_dict
 from aggregator.utils.printable import replace_surrogates
 
 CHUNK_SIZE = 500

@@ -11,7 +11,7 @@ from pathlib import Path, PurePosixPath
 from typing import BinaryIO, Literal, Self
 
 from aggregator.errors import BadInput
-from aggregator.model import from_dict, to_dict
+from aggregator.serialization import from_dict, to_dict
 
 MANIFEST_NAME = "manifest.json"
 NAME_FORMAT = "%Y%m%dT%H%M%SZ"  # of a backup's folder, so that names sort by age

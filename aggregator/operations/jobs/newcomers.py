@@ -4,9 +4,9 @@ from itertools import islice
 
 from aggregator.config import Config
 from aggregator.index.base import Index
-from aggregator.model import to_dict
 from aggregator.people import load
 from aggregator.search.analytics.newcomers import Proposals
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.files import save
 

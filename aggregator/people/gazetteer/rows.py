@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from aggregator.errors import BadGazetteer
-from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer import notation, table
 from aggregator.people.gazetteer.entry import BAND, FROM_USER, Entry, find_origin
+from aggregator.serialization import from_dict, to_dict
 
 _FAME = {"1": 1, "2": 2, "3": 3}
 

@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import TextIO
 
 from aggregator.errors import BadGazetteer, BadInput
-from aggregator.model import to_dict
 from aggregator.people.cache import load
 from aggregator.people.facts import is_listed
 from aggregator.people.gazetteer.changes import record, synced
@@ -22,6 +21,7 @@ from aggregator.people.gazetteer.entry import BAND
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.wikidata.client import WikidataClient, WikidataUnavailable
 from aggregator.people.wikidata.comparing import WikidataComparer
+from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.files import save
 

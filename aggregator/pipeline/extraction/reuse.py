@@ -14,10 +14,11 @@ from hashlib import sha256
 from pathlib import Path
 
 from aggregator.config import Config
-from aggregator.model import Story, to_json
+from aggregator.model import Story
 from aggregator.people.gazetteer.loading import file_signature
 from aggregator.reading.stage import ReadStage
 from aggregator.revisions.corrections import without_corrections
+from aggregator.serialization import to_json
 from aggregator.version import __version__
 
 _ANY_TIME = datetime(2000, 1, 1, tzinfo=UTC)

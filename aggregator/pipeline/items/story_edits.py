@@ -5,7 +5,8 @@ from dataclasses import replace
 from typing import Any, Final
 
 from aggregator.index.query.keywords import PLAIN_FIELDS
-from aggregator.model import Story, from_dict, to_dict
+from aggregator.model import Story
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.calendars import to_utc
 
 TEXT_FIELDS: Final = frozenset({"title", "body", "extra_text", "language", "authors"})  # the input of the analysis

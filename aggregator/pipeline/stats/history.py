@@ -14,10 +14,10 @@ from typing import Any, Self
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
-from aggregator.model import from_dict, to_dict
 from aggregator.pipeline.archive import quarantine, runs
 from aggregator.pipeline.stats.counts import COUNTS, REASONS, CrawlCounts
 from aggregator.pipeline.stats.site_status import SiteState, SiteStatus, site_state
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import StoreEntry, read_entries, update_entry
 
 log = logging.getLogger(__name__)

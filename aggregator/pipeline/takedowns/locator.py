@@ -10,8 +10,9 @@ from aggregator.clusters.dedupe.originals import read_in_chunks
 from aggregator.index.base import Index
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import normalise_url, url_spellings
-from aggregator.model import Fetch, Story, from_stored
+from aggregator.model import Fetch, Story
 from aggregator.pipeline.takedowns.owners import ScanTracker, UrlHistory, merged_urls, part_urls
+from aggregator.serialization import from_stored
 from aggregator.utils.page_numbers import is_in_slug
 from aggregator.utils.urls import story_id
 

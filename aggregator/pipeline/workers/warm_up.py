@@ -13,11 +13,12 @@ from aggregator.happenings.labels import label_happenings
 from aggregator.happenings.patterns import list_languages
 from aggregator.index.query.analysis import stems
 from aggregator.index.query.states import derived_keywords
-from aggregator.model import Mention, Page, Story, to_json
+from aggregator.model import Mention, Page, Story
 from aggregator.reading import Reading
 from aggregator.reading.dates.dates import extract_dates
 from aggregator.reading.extract import extract
 from aggregator.reading.kind.kinds import classify_page
+from aggregator.serialization import to_json
 from aggregator.utils.date_parsing import parse_date
 from aggregator.utils.wordlists import load_dictionary
 

@@ -13,9 +13,10 @@ from aggregator.digest.selection import MAX_UTC_LAG
 from aggregator.index import Index
 from aggregator.index.query.nodes import Between, Exact, all_of, any_of
 from aggregator.index.settling import without_held
-from aggregator.model import Story, from_dict
+from aggregator.model import Story
 from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.search.sourcing import Coverage, analyse_coverage
+from aggregator.serialization import from_dict
 from aggregator.watch.alerts.facts import Fact, extract_facts, news_key, short_id
 from aggregator.watch.alerts.rewrites import find_rewrite
 

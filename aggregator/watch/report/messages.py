@@ -13,7 +13,7 @@ from aggregator.channels.mail import inline_css
 from aggregator.channels.mail_layout import MAX_HTML_BYTES, add_notice, count_sent_bytes
 from aggregator.channels.message import MailAttachment
 from aggregator.config import Config
-from aggregator.model import to_dict
+from aggregator.serialization import to_dict
 from aggregator.utils.spreadsheet import XLSX_MEDIA_TYPE
 from aggregator.watch.report import CoverageReport, ReportMail, report_mail, report_workbook
 from aggregator.watch.report.rendering import report_query

@@ -8,9 +8,9 @@ from urllib.parse import urlencode
 
 from jinja2 import Environment, PackageLoader, select_autoescape
 
-from aggregator.model import to_dict
 from aggregator.search.analytics.timeline import label_period
 from aggregator.search.ranking.caveats import format_caveat
+from aggregator.serialization import to_dict
 from aggregator.utils.counts import pluralize, sparkline
 from aggregator.utils.templates import make_environment
 from aggregator.watch.report.sections import CoverageReport

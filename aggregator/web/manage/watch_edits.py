@@ -4,8 +4,8 @@ import json
 from dataclasses import dataclass, replace
 from typing import Any
 
-from aggregator.model import from_dict, to_dict
 from aggregator.people import Gazetteer
+from aggregator.serialization import from_dict, to_dict
 from aggregator.watch import Watch
 from aggregator.web.manage.watch_form import PACE_NAMES, WatchForm
 from aggregator.web.requests.forms import SubmittedForm

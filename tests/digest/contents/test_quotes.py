@@ -13,8 +13,9 @@ from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.redaction import redact_edition
 from aggregator.digest.sending.messages import digest_message
 from aggregator.index import Index
-from aggregator.model import Absence, Attribution, from_dict, to_dict
+from aggregator.model import Absence, Attribution
 from aggregator.search.ranking.reader import ReaderProfile
+from aggregator.serialization import from_dict, to_dict
 from tests.support.digests import DAY, UTC_CLOCK, compose_digest, move_evidence_down, with_evidence
 from tests.support.durations import HOUR
 from tests.support.editions import EDITION

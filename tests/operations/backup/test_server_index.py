@@ -21,10 +21,11 @@ from aggregator.index.post_checksums import post_checksums
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import KIND as TAKEDOWN_KIND
 from aggregator.index.takedowns import Takedown, save_takedown
-from aggregator.model import Correction, PageRecord, Story, to_dict
+from aggregator.model import Correction, PageRecord, Story
 from aggregator.operations.backup import BackupResult, RestoredStories, create_backup, restore, verify_backup
 from aggregator.operations.backup.kept_stories import apply_saved_decisions
 from aggregator.operations.backup.server_index import restore_index
+from aggregator.serialization import to_dict
 from tests.support.backends import clear_server_index, put_and_group, request_json, temporary_server_index
 from tests.support.backups import NOW, make_config_in
 from tests.support.cli import run_in_subprocess

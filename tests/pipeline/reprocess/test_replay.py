@@ -11,13 +11,14 @@ from scrapy.exceptions import DropItem
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
 from aggregator.index import open_index
-from aggregator.model import Page, Story, to_dict
+from aggregator.model import Page, Story
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.runs import ProjectRun, replay
+from aggregator.serialization import to_dict
 from aggregator.stage import Item
 from aggregator.utils.file_locks import try_lock
 from pipelines.archive import Archive as ArchiveStage

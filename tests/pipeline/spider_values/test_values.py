@@ -12,12 +12,13 @@ from scrapy.loader import ItemLoader
 
 from aggregator.config import Config
 from aggregator.drops import Drop
-from aggregator.model import HEADLINE, Headline, Page, to_json
+from aggregator.model import HEADLINE, Headline, Page
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.pipeline.items.story_edits import EDITABLE_FIELDS
 from aggregator.pipeline.spider_values.applying import apply_values
 from aggregator.pipeline.spider_values.collecting import collect_values
+from aggregator.serialization import to_json
 from aggregator.stage import Item
 from tests.support.articles import ARTICLE_PARAGRAPHS, make_article_html
 from tests.support.stories import make_story

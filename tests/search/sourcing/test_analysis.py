@@ -2,8 +2,9 @@ from dataclasses import replace
 from datetime import timedelta
 
 from aggregator.attribution import Attributor, Outlets
-from aggregator.model import CopyKind, from_dict, to_dict
+from aggregator.model import CopyKind
 from aggregator.search.sourcing import GraphEdge, analyse_coverage
+from aggregator.serialization import from_dict, to_dict
 from tests.support.coverage import BODY, NOON, make_credit, make_follow_up, make_people_com_story, make_story_at_url
 
 KINDS: tuple[CopyKind, ...] = ("copy", "excerpt", "update")

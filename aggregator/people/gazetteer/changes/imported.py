@@ -4,10 +4,10 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from aggregator.errors import BadGazetteer
-from aggregator.model import from_dict
 from aggregator.people.gazetteer.changes.location import locate
 from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.people.gazetteer.notation import parse_alias
+from aggregator.serialization import from_dict
 from aggregator.utils import jsonlines
 
 

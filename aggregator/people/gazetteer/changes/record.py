@@ -13,9 +13,9 @@ from typing import Any
 
 from aggregator.config.permissions import protect_journal
 from aggregator.errors import BadInput
-from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer.changes import location
 from aggregator.people.gazetteer.changes.operations import KINDS, ChangeRoster, Operation, Undo
+from aggregator.serialization import from_dict, to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.file_locks import lock_across_machines
 from aggregator.utils.files import flush_to_disk, make_folder

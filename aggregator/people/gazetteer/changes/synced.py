@@ -6,10 +6,10 @@ from pathlib import Path
 from typing import Literal
 
 from aggregator.errors import BadGazetteer
-from aggregator.model import from_dict
 from aggregator.people.gazetteer.entry import FROM_USER, Entry, Provenance
 from aggregator.people.gazetteer.notation import parse_link
 from aggregator.people.gazetteer.table import SHIPPED_MARRIAGES
+from aggregator.serialization import from_dict
 from aggregator.utils import jsonlines
 
 

@@ -7,7 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.model import Profile, Story, from_dict, from_json, from_stored, to_dict, to_json
+from aggregator.model import Profile, Story
+from aggregator.serialization import from_dict, from_json, from_stored, to_dict, to_json
 from tests.support.stories import make_story
 
 DATETIMES = st.datetimes(timezones=st.just(UTC))

@@ -1,0 +1,53 @@
+"""Converts dataclasses, such as those of `model.py`, to JSON and back."""
+
+from collections.abc import Callable, Iterable, Mapping
+from functools import cache
+from typing import Any
+
+from msgspec import convert
+from msgspec.json import Decoder
+from pydantic import TypeAdapter
+
+_ADAPTERS: dict[type[Any], TypeAdapter[Any]] = {}  # building an adapter takes milliseconds, using it microseconds
+
+
+def _adapter(kind: type[Any]) -> TypeAdapter[Any]:
+    if kind not in _ADAPTERS:
+        _ADAPTERS[kind] = TypeAdapter(kind)
+    return _ADAPTERS[kind]
+
+
+def to_dict(thing: Any) -> dict[str, Any]:
+    """A dataclass as JSON values. Datetimes are in ISO 8601, with "Z" for UTC."""
+    fields: dict[str, Any] = _adapter(type(thing)).dump_python(thing, mode="json")
+    return fields
+
+
+def to_json(thing: Any) -> str:
+    """Like `to_dict`, but serialised, in a quarter of the time. Raises ValueError for a lone surrogate."""
+    return _adapter(type(thing)).dump_json(thing).decode()
+
+
+def from_dict[T](kind: type[T], fields: Mapping[str, Any]) -> T:
+    """The inverse of `to_dict`. Unknown fields are ignored.
+
+    Raises pydantic.ValidationError, which is a ValueError, if a field is missing or has the wrong type.
+    """
+    thing: T = _adapter(kind).validate_python(dict(fields))
+    return thing
+
+
+def from_json[T](kind: type[T], objects: Iterable[str | bytes]) -> list[T]:
+    """The inverse of `to_json` for many objects, in a third of the time of `from_dict`. Raises ValueError."""
+    read: Callable[[str | bytes], T] = _decoder(kind).decode  # type: ignore[arg-type]  # classes are hashable
+    return [*map(read, objects)]
+
+
+def from_stored[T](kind: type[T], fields: Mapping[str, Any]) -> T:
+    """Like `from_dict` in half the time, for fields that `to_dict` wrote. Raises ValueError."""
+    return convert(fields, kind, strict=False)
+
+
+@cache
+def _decoder(kind: type[Any]) -> Decoder[Any]:
+    return Decoder(kind, strict=False)
