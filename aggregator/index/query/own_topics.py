@@ -2,27 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import assert_never
 
 from aggregator.index.query.nodes import (
     And,
     Best,
-    Between,
     Constant,
     Everything,
     Exact,
-    Fuzzy,
     Node,
     Not,
     Or,
-    Phrase,
     Preferring,
-    Prefix,
-    Salient,
     Weighted,
-    Words,
     all_of,
     any_of,
+    map_children,
     wanted_values,
 )
 from aggregator.index.query.printed_names import is_removal
@@ -58,20 +52,13 @@ def _bind(node: Node, owners: _Owners) -> Node:
             # The exceptions may be a long list of names, which a server must get once and not for each topic.
             theirs = any_of(_bind(part, replace(owners, exceptions=(_NOTHING,))) for part in parts)
             return And((node, Constant(Or((theirs, _match_exceptions(owners))), 0)))
-        case Or(parts) | Best(parts):
-            return replace(node, parts=tuple(_bind(part, owners) for part in parts))
-        case Not(part):
-            return Not(bind_topics(part))
-        case Weighted(part) | Constant(part) | Preferring(part):
-            return replace(node, part=_bind(part, owners))
+        case Not():
+            return map_children(node, bind_topics)
         case Exact("happening", kind) if owners.ids and owners.exceptions:
             parties = any_of(Exact("party", f"{id}:{kind}") for id in sorted(owners.ids))
             is_theirs = Constant(parties, 0)  # kept apart, so that a server gets one clause for a whole roster
             return And((node, Constant(Or((is_theirs, _match_exceptions(owners))), 0)))
-        case Everything() | Words() | Phrase() | Prefix() | Fuzzy() | Exact() | Between() | Salient():
-            return node
-        case _:
-            assert_never(node)
+    return map_children(node, lambda child: _bind(child, owners))
 
 
 def _match_exceptions(owners: _Owners) -> Node:

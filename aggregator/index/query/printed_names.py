@@ -2,7 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 
-from aggregator.index.query.nodes import And, Constant, Exact, ExactField, Node, Not, Or, Phrase, all_of, any_of
+from aggregator.index.query.nodes import (
+    And,
+    Constant,
+    Exact,
+    ExactField,
+    Node,
+    Not,
+    Or,
+    Phrase,
+    all_of,
+    any_of,
+    children,
+)
 from aggregator.index.query.states import removal_term
 from aggregator.index.query.unknown_names import match_subject
 
@@ -46,6 +58,6 @@ def describe_printed_names(query: Node) -> Iterator[str]:
                 f"{name!r} was searched for both as text and as a listed person, so the stories may be about "
                 f"different people. For the listed person alone, search for {field}:{id}."
             )
-        case And(parts) | Or(parts):
-            for part in parts:
+        case And() | Or():
+            for part in children(query):
                 yield from describe_printed_names(part)

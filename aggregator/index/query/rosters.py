@@ -2,10 +2,9 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 
 from aggregator.index.query.fields import Lookup
-from aggregator.index.query.nodes import And, Best, Constant, InRoster, Node, Not, Or, Preferring, Weighted
+from aggregator.index.query.nodes import Best, InRoster, Node, Not, Or, children, map_children
 from aggregator.index.query.normalize import QUOTES
 
 # Phrases are matched only to skip them. A name ends before the next field, and before an excluded word.
@@ -30,16 +29,11 @@ def quote_roster_names(text: str, lookup: Lookup) -> str:
 
 def find_rosters(node: Node, *, with_excluded: bool = False) -> Iterator[InRoster]:
     """Yield the rosters that a query asks for. with_excluded: also those behind a NOT."""
-    match node:
-        case InRoster():
-            yield node
-        case And(parts) | Or(parts) | Best(parts):
-            for part in parts:
-                yield from find_rosters(part, with_excluded=with_excluded)
-        case Weighted(part) | Constant(part) | Preferring(part):
-            yield from find_rosters(part, with_excluded=with_excluded)
-        case Not(part) if with_excluded:
-            yield from find_rosters(part, with_excluded=True)
+    if isinstance(node, InRoster):
+        yield node
+    elif with_excluded or not isinstance(node, Not):
+        for child in children(node):
+            yield from find_rosters(child, with_excluded=with_excluded)
 
 
 def needs_empty_roster(node: Node) -> bool:
@@ -47,13 +41,11 @@ def needs_empty_roster(node: Node) -> bool:
     match node:
         case InRoster():
             return node.is_empty
-        case And(parts):
-            return any(map(needs_empty_roster, parts))
-        case Or(parts) | Best(parts):
-            return all(map(needs_empty_roster, parts))
-        case Weighted(part) | Constant(part) | Preferring(part):
-            return needs_empty_roster(part)
-    return False
+        case Not():
+            return False
+        case Or() | Best():
+            return all(map(needs_empty_roster, children(node)))
+    return any(map(needs_empty_roster, children(node)))
 
 
 def without_members(node: Node) -> Node:
@@ -61,8 +53,6 @@ def without_members(node: Node) -> Node:
     match node:
         case InRoster():
             return InRoster.of(node.name, node.field, ())
-        case And(parts) | Or(parts) | Best(parts):
-            return replace(node, parts=tuple(map(without_members, parts)))
-        case Weighted(part) | Constant(part) | Preferring(part):
-            return replace(node, part=without_members(part))
-    return node
+        case Not():
+            return node
+    return map_children(node, without_members)

@@ -8,33 +8,23 @@ A word also keeps to its meaning, where its stem has several (see `senses`).
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import cache, lru_cache
 from itertools import pairwise, permutations
 from pathlib import Path
-from typing import assert_never
 
 from aggregator.index.query.abbreviations import respell_phrase, respell_with_neighbour
 from aggregator.index.query.analysis import STOP_WORDS, normalize_word, split_words, stem, stems, tokens, words
 from aggregator.index.query.nodes import (
-    And,
     Best,
-    Between,
-    Constant,
-    Everything,
-    Exact,
     FixedWords,
-    Fuzzy,
     Node,
-    Not,
     Or,
     Phrase,
     Preferring,
-    Prefix,
-    Salient,
     Weighted,
     Words,
     all_of,
+    map_children,
 )
 from aggregator.index.query.senses import OTHER_NAME_SIZE, exclude_other_name, find_sense, keep_sense
 from aggregator.index.query.word_forms import spell_with_digraphs
@@ -92,10 +82,6 @@ class _Speller:
         if isinstance(node, FixedWords):
             node = Or(node.parts)  # its spellings depend on the rest of this query
         match node:
-            case And(parts) | Or(parts) | Best(parts):
-                return replace(node, parts=tuple(self.rewrite(part, depth + 1) for part in parts))
-            case Not(part) | Weighted(part) | Constant(part):
-                return replace(node, part=self.rewrite(part, depth + 1))
             case Preferring(part, better):
                 part, *bonuses = (self.rewrite(each, depth + 1) for each in (part, *better))
                 return Preferring(part, tuple(bonuses))
@@ -103,10 +89,7 @@ class _Speller:
                 return self._rewrite_phrase(node, depth)
             case Words():
                 return self._rewrite_words(node, depth)
-            case Everything() | Prefix() | Fuzzy() | Exact() | Between() | Salient():
-                return node
-            case _:
-                assert_never(node)
+        return map_children(node, lambda child: self.rewrite(child, depth + 1))
 
     def _rewrite_phrase(self, node: Phrase, depth: int) -> Node:
         if not node.has_spellings:

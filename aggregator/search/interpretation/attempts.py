@@ -8,7 +8,7 @@ from typing import NamedTuple
 from aggregator.index import Index, Search
 from aggregator.index.query.analysis import split_words
 from aggregator.index.query.fields import Lookup
-from aggregator.index.query.nodes import And, Exact, Node, Not, Or, Words, all_of, any_of, conditions
+from aggregator.index.query.nodes import And, Exact, Node, Not, Or, Words, all_of, any_of, conditions, flatten
 from aggregator.index.query.parser import MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery
 from aggregator.people import Gazetteer
 from aggregator.people.spelling.fold import key
@@ -305,12 +305,7 @@ class Interpreter:
 
 def has_words(node: Node) -> bool:
     """Return whether a part of the query is plain words."""
-    match node:
-        case And(parts) | Or(parts):
-            return any(map(has_words, parts))
-        case Not(part):
-            return has_words(part)
-    return isinstance(node, Words) and node.field is None
+    return any(isinstance(leaf, Words) and leaf.field is None for leaf in flatten(node, And | Or | Not))
 
 
 def _plain_words(meaning: Interpretation) -> set[str]:

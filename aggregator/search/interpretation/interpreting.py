@@ -22,6 +22,7 @@ from aggregator.index.query.nodes import (
     any_of,
     conditions,
     has_scores,
+    map_children,
     without_preferences,
 )
 from aggregator.index.query.parser import ParsedQuery
@@ -318,12 +319,11 @@ class _Interpreter:
 
     def _resolve(self, node: Node, *, is_excluded: bool = False) -> Node:
         """The node with its words interpreted. Excluded ones get only the project's synonyms, and a plus gets none."""
+        if isinstance(node, Or):
+            self.alternatives += len(node.parts)
         match node:
-            case And(parts):
-                return And(tuple(self._resolve(part, is_excluded=is_excluded) for part in parts))
-            case Or(parts):
-                self.alternatives += len(parts)
-                return replace(node, parts=tuple(self._resolve(part, is_excluded=is_excluded) for part in parts))
+            case And() | Or():
+                return map_children(node, lambda child: self._resolve(child, is_excluded=is_excluded))
             case Not(part):
                 return Not(self._resolve(part, is_excluded=True))
             case Words(text, None) if is_excluded or node.is_exact:

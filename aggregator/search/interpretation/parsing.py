@@ -10,19 +10,16 @@ from aggregator.index.query.analysis import split_words, stems
 from aggregator.index.query.fields import FIELDS, Lookup
 from aggregator.index.query.nodes import (
     And,
-    Best,
     Constant,
     Exact,
     Node,
-    Not,
-    Or,
     Phrase,
     Preferring,
-    Weighted,
     Words,
     all_of,
     any_of,
     conditions,
+    map_children,
 )
 from aggregator.index.query.normalize import MAX_KEYWORD_QUERY_WORDS, QUOTES
 from aggregator.index.query.parser import MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
@@ -156,11 +153,7 @@ def follow_merges(node: Node, index: Index) -> Node:
         case Exact("cluster", id):
             (story,) = index.get([id])
             return Exact("cluster", story.event_id if story else id)
-        case And(parts) | Or(parts) | Best(parts):
-            return replace(node, parts=tuple(follow_merges(part, index) for part in parts))
-        case Not(part) | Weighted(part) | Constant(part) | Preferring(part):
-            return replace(node, part=follow_merges(part, index))
-    return node
+    return map_children(node, lambda child: follow_merges(child, index))
 
 
 def parse_with_time(text: str, lookup: Lookup, parse_rest: Callable[[str, Lookup], ParsedQuery]) -> ParsedQuery:

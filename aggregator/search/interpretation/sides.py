@@ -9,7 +9,16 @@ from dataclasses import replace
 
 from aggregator.index import Index, Search
 from aggregator.index.query.fields import Lookup
-from aggregator.index.query.nodes import And, Node, Or, Words, conditions, wanted_leaves, without_preferences
+from aggregator.index.query.nodes import (
+    And,
+    Node,
+    Or,
+    Words,
+    conditions,
+    map_children,
+    wanted_leaves,
+    without_preferences,
+)
 from aggregator.search.interpretation.attempts import ENOUGH_HITS, Attempt, Interpreter
 from aggregator.search.interpretation.parsing import TypedQuery, parse_with_time, parse_words
 from aggregator.search.interpretation.plan import Plan
@@ -50,8 +59,8 @@ def read_sides(plan: Plan, interpreter: Interpreter, index: Index, lookup: Looku
 def show_readings(parsed: Node, readings: Mapping[str, SideReading]) -> Node:
     """Return a parsed query with the readings of its sides, for the sentence that describes it."""
     match parsed:
-        case And(parts) | Or(parts) if readings:
-            return replace(parsed, parts=tuple(show_readings(part, readings) for part in parts))
+        case And() | Or() if readings:
+            return map_children(parsed, lambda child: show_readings(child, readings))
         case Words(text, None) if text in readings and not parsed.is_exact:
             reading = readings[text]
             if reading.meaning.corrections or reading.parsed == parsed:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from aggregator.index.query.analysis import normalize_word, split_words, stem
-from aggregator.index.query.nodes import And, Best, Constant, Node, Not, Or, Preferring, Weighted, Words, wanted_leaves
+from aggregator.index.query.nodes import Node, Words, map_children, wanted_leaves
 from aggregator.people import Gazetteer
 from aggregator.people.matching.meanings import get_meanings
 from aggregator.search.names.name_recognition import NameRecogniser
@@ -26,15 +26,10 @@ def keep_names_apart(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
         return any(name in gazetteer().ids_by_name for name in names)
 
     def rewrite(node: Node) -> Node:
-        match node:
-            case And(parts) | Or(parts) | Best(parts):
-                return replace(node, parts=tuple(map(rewrite, parts)))
-            case Not(part) | Weighted(part) | Constant(part) | Preferring(part):
-                return replace(node, part=rewrite(part))
-            case Words(text):
-                pairs = [pair for pair in _list_other_names(text, gazetteer) if not completes_name(*pair)]
-                return replace(node, other_names=tuple(pairs))
-        return node
+        if not isinstance(node, Words):
+            return map_children(node, rewrite)
+        pairs = [pair for pair in _list_other_names(node.text, gazetteer) if not completes_name(*pair)]
+        return replace(node, other_names=tuple(pairs))
 
     return rewrite(node)
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 
 from aggregator.index import Index
-from aggregator.index.query.nodes import And, Node, Not, Preferring, all_of, wanted_values
+from aggregator.index.query.nodes import And, Node, Not, Preferring, all_of, flatten, wanted_values
 from aggregator.index.query.printed_names import match_untagged
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import IN_STORY
@@ -72,7 +72,7 @@ def list_counters(
     asked: the parsed query with its filters. interpreted: the same, as it is sent to the index.
     """
     ids = [id for id in _list_people(asked) if id in gazetteer().entries]
-    conditions = list(_flatten(interpreted))
+    conditions = list(flatten(interpreted, And | Preferring))  # those that all matches meet
     for id in ids if len(ids) <= MAX_PEOPLE else ids[:1]:
         own = [part for part in conditions if id in _list_people(part)]
         others = [part for part in conditions if part not in own]
@@ -81,15 +81,3 @@ def list_counters(
 
 def _list_people(query: Node) -> list[str]:
     return list(dict.fromkeys(wanted_values(query, "celebrity", "about")))
-
-
-def _flatten(query: Node) -> Iterator[Node]:
-    """Yield the conditions that all matches of a query meet."""
-    match query:
-        case And(parts):
-            for part in parts:
-                yield from _flatten(part)
-        case Preferring(part):
-            yield from _flatten(part)
-        case _:
-            yield query

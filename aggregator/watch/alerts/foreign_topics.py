@@ -1,26 +1,11 @@
 """Chooses the stories for a watch of a topic, if headlines in other languages than English have that topic."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 
 from aggregator.happenings.detect import has_english_headline, headline_language, with_english_topics
 from aggregator.happenings.patterns import language_pattern
 from aggregator.index import Index
-from aggregator.index.query.nodes import (
-    And,
-    Best,
-    Constant,
-    Everything,
-    Exact,
-    Node,
-    Not,
-    Or,
-    Preferring,
-    Weighted,
-    all_of,
-    match_ids,
-    wanted_values,
-)
+from aggregator.index.query.nodes import Everything, Exact, Node, Not, all_of, map_children, match_ids, wanted_values
 from aggregator.model import Story
 from aggregator.search.turns.developments import is_denial
 from aggregator.search.turns.grave_reversals import reports_survival
@@ -70,11 +55,9 @@ def _without_topics(node: Node) -> Node:
     match node:
         case Exact("happening"):
             return Not(Everything())
-        case And(parts) | Or(parts) | Best(parts):
-            return replace(node, parts=tuple(map(_without_topics, parts)))
-        case Weighted(part) | Constant(part) | Preferring(part):
-            return replace(node, part=_without_topics(part))
-    return node
+        case Not():
+            return node
+    return map_children(node, _without_topics)
 
 
 def _refutes_death(story: Story, reports: Iterable[Story]) -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from aggregator.index.query.analysis import stems
-from aggregator.index.query.nodes import And, Node, Not, Or, Phrase, Words
+from aggregator.index.query.nodes import And, Node, Not, Or, Phrase, Words, map_children
 from aggregator.people import Gazetteer, english
 from aggregator.people.matching.meanings import get_meanings
 from aggregator.people.spelling.fold import key
@@ -15,10 +15,8 @@ from aggregator.search.names.name_words import is_ordinary
 def keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
     """The query in today's words: "cast" follows the name of a show, and a name of one word loses its quotes."""
     match node:
-        case And(parts) | Or(parts):
-            return replace(node, parts=tuple(keep_people(part, gazetteer) for part in parts))
-        case Not(part):
-            return Not(keep_people(part, gazetteer))
+        case And() | Or() | Not():
+            return map_children(node, lambda child: keep_people(child, gazetteer))
         case Phrase(text, field=None) if len(stems(text)) == 1 and NameRecogniser(gazetteer()).find_names(text.split()):
             return keep_people(Words(text), gazetteer)
         case Words(text, None):
@@ -33,13 +31,11 @@ def keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
 def keep_word_forms(node: Node) -> Node:
     """The query with each quoted phrase also in its other forms: "Silver Gull" finds "Silver Gulls"."""
     match node:
-        case And(parts):
-            return And(tuple(map(keep_word_forms, parts)))
+        case And() | Not():
+            return map_children(node, keep_word_forms)
         case Or(parts):  # stays flat, because a weekly report has a section for each quoted alternative
             widened = map(keep_word_forms, parts)
             return Or(tuple(each for part in widened for each in (part.parts if isinstance(part, Or) else (part,))))
-        case Not(part):
-            return Not(keep_word_forms(part))
         case Phrase(text, is_exact=True) if stems(text):
             return Or((node, replace(node, is_exact=False)))
     return node

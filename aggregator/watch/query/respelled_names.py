@@ -1,9 +1,8 @@
 """Keeps the matches of a watch on an unlisted spelling, where the tagger takes it for a listed person."""
 
 from collections.abc import Callable
-from dataclasses import replace
 
-from aggregator.index.query.nodes import And, Constant, Exact, Node, Not, Or, any_of
+from aggregator.index.query.nodes import And, Constant, Exact, Node, Not, Or, any_of, map_children
 from aggregator.people import Gazetteer
 from aggregator.search.names.korean_names import find_respelled_ids
 
@@ -19,8 +18,6 @@ def keep_respelled_subjects(node: Node, gazetteer: Callable[[], Gazetteer]) -> N
                 about = any_of(Exact("about", id) for id in ids)
                 # The double negation keeps alerts and reports from taking the person for one whom the watch follows.
                 return And((printed, Constant(Or((subject, Not(Not(about)))), 0)))
-        case And(parts) | Or(parts):
-            return replace(node, parts=tuple(keep_respelled_subjects(part, gazetteer) for part in parts))
-        case Not(part):
-            return Not(keep_respelled_subjects(part, gazetteer))
+        case And() | Or() | Not():
+            return map_children(node, lambda child: keep_respelled_subjects(child, gazetteer))
     return node

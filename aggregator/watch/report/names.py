@@ -16,6 +16,7 @@ from aggregator.index.query.nodes import (
     all_of,
     any_of,
     conditions,
+    flatten,
     without_preferences,
 )
 from aggregator.index.query.rosters import find_rosters, without_members
@@ -123,11 +124,4 @@ def _list_own_leaves(subject: ReportSubject, gazetteer: Gazetteer) -> list[Node]
 
 def _list_alternatives(node: Node) -> Iterator[Node]:
     """Yield the conditions of which each alone makes a story match the node."""
-    match node:
-        case Or(parts) | Best(parts):
-            for part in parts:
-                yield from _list_alternatives(part)
-        case Weighted(part) | Constant(part) | Preferring(part):
-            yield from _list_alternatives(part)
-        case _:
-            yield node
+    return flatten(node, Or | Best | Weighted | Constant | Preferring)
