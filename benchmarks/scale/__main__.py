@@ -11,6 +11,9 @@ written, as during a crawl, which also expires the caches of the index.
 The part `wait` requests pages from a real server. It first searches by celebrity without cached results, and fails if a
 page has no headline about the person. Then it leaves the caches alone, and reads at random times while stories arrive.
 
+The part `front` requests only the front page, right after a new story and with an empty cache. The part `workers`
+counts the searches a second with one worker and with two. Neither has floors.
+
 The floors for growth need two sizes.
 
 --keep leaves the embedded indexes in DIR, and the others on the server in ELASTICSEARCH_URL, for the next run.
@@ -38,7 +41,7 @@ from benchmarks.results import Results, median_unit_s
 from benchmarks.scale.news import YEAR_STORIES, fill_indexes, next_number
 from benchmarks.scale.people import API, LITTLE_COVERED, MUCH_COVERED, PLAIN_QUERY
 from benchmarks.scale.report import SizeTable
-from benchmarks.scale.waiting import Arrivals, time_waiting
+from benchmarks.scale.waiting import Arrivals, time_front_page, time_waiting
 from benchmarks.scale.workloads import (
     BATCH_SIZE,
     TIMED_BATCHES,
@@ -56,7 +59,7 @@ from tests.elasticsearch_server.session import server
 from tests.support.backends import temporary_server_index
 
 SIZES = (YEAR_STORIES // 10, YEAR_STORIES)
-PARTS = ("questions", "readers", "read", "backup", "wait", "write", "crawl", "watches", "backfill")
+PARTS = ("questions", "readers", "workers", "read", "backup", "front", "wait", "write", "crawl", "watches", "backfill")
 SNAPSHOT_TIMEOUT_S = 1800
 
 
@@ -82,6 +85,12 @@ class ScaleBenchmark:
                 self.report(f"{kind}, p95", "ms", [p95(times) for times in elapsed])
                 self.report(f"{kind}, CPU", "ms", [median(cost.cpu_ms for cost in size_costs) for size_costs in costs])
             self._report_memory("reading", readers)
+
+    def front(self) -> None:
+        """Time the front page of a web server after an ordinary write, and with an empty cache."""
+        by_index = [time_front_page(address) for address in self._addresses]
+        for kind in by_index[0]:
+            self.report(f"front page, {kind}", "ms", [median(times[kind]) for times in by_index])
 
     def wait(self, arrivals: Arrivals) -> None:
         """Time the responses of a web server while stories arrive."""
@@ -175,8 +184,8 @@ def measure(
     print(f"{backend + ', stories':56s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
     benchmark.report("disk", "MB", [count.size_bytes / 1e6 for count in counts])
     wait: Callable[[], None] = partial(benchmark.wait, arrivals)
-    reading = year.questions, year.readers, benchmark.read, benchmark.backup
-    writing = wait, benchmark.write, year.crawl, year.watches, year.backfill
+    reading = year.questions, year.readers, year.workers, benchmark.read, benchmark.backup
+    writing = benchmark.front, wait, benchmark.write, year.crawl, year.watches, year.backfill
     for part, run in zip(PARTS, (*reading, *writing), strict=True):
         if part in parts:
             for _ in range(runs):
@@ -221,7 +230,7 @@ def main() -> None:
         fill_indexes({address: size for addresses in by_backend.values() for size, address in addresses.items()})
         for backend, addresses in by_backend.items():
             measure(results, backend, addresses, options.part or PARTS, arrivals, options.runs)
-    if options.part != ["fill"]:
+    if not set(options.part or PARTS) <= {"fill", "front", "workers"}:
         results.check_floors("scale")
 
 

@@ -67,6 +67,25 @@ def time_waiting(address: str, arrivals: Arrivals) -> dict[str, list[float]]:
         return people | _read_at_random_times(index, port, paths, stories[UNPREPARED_READS:], arrivals) | unprepared
 
 
+def time_front_page(address: str) -> dict[str, list[float]]:
+    """Return the milliseconds of the front page right after a new story, and with no cached result."""
+    with (
+        closing(open_index(address, timeout_s=FILL_TIMEOUT_S)) as index,
+        in_own_process(ReadingWorkload, address) as server,
+    ):
+        size = next_number(index)
+        stories = list(YearCorpus().stories(UNPREPARED_READS, size))
+        port = server.serve(time_of(size + len(stories)))
+        _time_request(port, "/")  # loads the code and the templates
+        times = defaultdict(list)
+        for story in stories:
+            _add_story(index, story)
+            times["after a write"].append(_time_request(port, "/"))
+            server.clear_cache()
+            times["empty cache"].append(_time_request(port, "/"))
+        return times
+
+
 def _choose_paths(index: Index, corpus: Corpus, size: int) -> Paths:
     yesterday = time_of(size) - timedelta(days=1)
     events = index.top_clusters(Between(yesterday, None), EVENTS)

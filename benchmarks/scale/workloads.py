@@ -99,8 +99,8 @@ class ReadingWorkload(Workload):
         site_names = {f"site{number}": f"Outlet {number}" for number in range(SITES)}
         self._context = AppContext(config, self._index, gazetteer, lambda: self._clock, site_names=site_names)
         self._context.prepare()
-        self._app = create_app(self._context)
-        self._client = TestClient(self._app)
+        self.app = create_app(self._context)
+        self._client = TestClient(self.app)
         names = lookup.build_lookup(lambda: gazetteer, self._clock.period, self._index)
         self._searcher = Searcher(self._index, lambda: gazetteer, names, self._clock.now)
         gc.freeze()  # as `aggregator serve` does
@@ -111,8 +111,8 @@ class ReadingWorkload(Workload):
         """Set the clock, and serve like `aggregator serve` until the workload is closed. Returns the port."""
         self._clock = Clock(self._clock.zone, now)
         listener = self._serving.enter_context(listen("127.0.0.1", 0))
-        self._serving.enter_context(self._app.state.preparer.running())
-        server = create_server(self._app)
+        self._serving.enter_context(self.app.state.preparer.running())
+        server = create_server(self.app)
         self._serving.enter_context(ThreadPoolExecutor(1)).submit(server.run, [listener])
         self._serving.callback(setattr, server, "should_exit", True)
         return int(listener.getsockname()[1])

@@ -21,6 +21,7 @@ from benchmarks.scale.news import YearCorpus, next_number
 from benchmarks.scale.people import require_headline
 from benchmarks.scale.questions import ORDINARY_PAGE, YEAR_KINDS, list_questions, search_path, time_plain_query
 from benchmarks.scale.report import SizeTable
+from benchmarks.scale.workers import serve_with_workers
 from benchmarks.scale.workloads import ReadingWorkload, WatchingWorkload, in_own_process, rewrite_newest_story
 from benchmarks.search_speed import p95
 from tests.support.backends import temporary_server_index
@@ -28,6 +29,7 @@ from tests.support.backends import temporary_server_index
 TURNS = 7  # of each measurement, after one that is not counted
 READERS = (1, 8, 32)
 SEARCHES = 64  # that each number of readers shares
+WORKERS, WORKERS_READERS = (1, 2), 8
 MIB = 1 << 20
 
 
@@ -74,6 +76,17 @@ class YearBenchmark:
                 self._report(f"{count} readers, median", "ms", [median(times)])
                 self._report(f"{count} readers, p95", "ms", [p95(times)])
             self._report("server, peak memory", "MiB", [server.peak_resident_bytes() / MIB])
+
+    def workers(self) -> None:
+        """Let eight readers search the largest index through a new server with each number of workers."""
+        timed_names, warm_up_names = self._news.names[:SEARCHES], self._news.names[SEARCHES:][: SEARCHES // 2]
+        for count in WORKERS:
+            with serve_with_workers(self._largest, count) as port, ThreadPoolExecutor(WORKERS_READERS) as pool:
+                search = partial(_search_name, port)
+                list(pool.map(search, warm_up_names))
+                started_s = time.perf_counter()
+                list(pool.map(search, timed_names))
+                self._report(f"{count} workers, searches", "a second", [SEARCHES / (time.perf_counter() - started_s)])
 
     def crawl(self) -> None:
         """Time a scheduled crawl of one story. The first one loads the program, and may build the window file."""
