@@ -10,13 +10,13 @@ from pathlib import Path
 from aggregator.errors import BadGazetteer
 from aggregator.people.gazetteer import people_toml, table
 from aggregator.people.gazetteer.changes import imported, location, record
-from aggregator.people.gazetteer.changes.draft import GazetteerDraft, merge_entries, with_aliases
+from aggregator.people.gazetteer.changes.draft import GazetteerDraft
 from aggregator.people.gazetteer.changes.operations import Add, ChangeRoster, Import
 from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
 from aggregator.people.gazetteer.contradictions import contradictions, find_duplicate_ids
 from aggregator.people.gazetteer.entry import Couple, Entry, Group, Roster
 from aggregator.people.gazetteer.gazetteer import Gazetteer, by_id
-from aggregator.people.gazetteer.precedence import with_corrections
+from aggregator.people.gazetteer.precedence import merge_entries, with_corrections
 from aggregator.people.gazetteer.rows import Rows
 from aggregator.people.spelling.fold import key
 from aggregator.utils.folders import exists
@@ -234,7 +234,7 @@ def _without_aliases(entry: Entry, names: Collection[str]) -> Entry:
     remaining = tuple(alias for alias in aliases if alias.needs or key(alias.text) not in names)
     if len(remaining) == len(aliases):
         return entry
-    return with_aliases(entry, (entry.aliases[0], *remaining))
+    return entry.with_aliases((entry.aliases[0], *remaining))
 
 
 def _person_files(folder: Path) -> list[Path]:

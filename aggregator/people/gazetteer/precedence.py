@@ -3,7 +3,14 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from aggregator.people.gazetteer.entry import FROM_LIST, FROM_USER, ROMANTIC_KINDS, Entry, Relationship
+from aggregator.people.gazetteer.entry import (
+    FROM_LIST,
+    FROM_USER,
+    OTHER_OCCUPATION,
+    ROMANTIC_KINDS,
+    Entry,
+    Relationship,
+)
 
 _RANKS = {"list": 0, "wikidata": 1, "user": 2}
 
@@ -67,3 +74,31 @@ def _without_wikidata(entry: Entry) -> Entry:
         died=None,
         origins={fact: origin for fact, origin in entry.origins.items() if origin.source != "wikidata"},
     )
+
+
+def merge_entries(primary: Entry, other: Entry) -> Entry:
+    """Combine two entries for the same person. Where they differ, the primary one wins."""
+    new_aliases = [
+        replace(alias, source=alias.source or other.source)
+        for alias in other.aliases
+        if not primary.has_alias(alias.text)
+    ]
+    person = replace(
+        primary.person,
+        occupations=tuple(dict.fromkeys(primary.person.occupations + other.person.occupations)),
+        born=primary.person.born or other.person.born,
+        qid=primary.person.qid or other.person.qid,
+    )
+    gained = {fact: other.origin_of(fact) for fact in other.known_facts - primary.known_facts}
+    new_occupations = set(person.occupations) - {*primary.person.occupations, OTHER_OCCUPATION}
+    if new_occupations and other.origin_of("occupations") == FROM_USER:
+        gained["occupations"] = FROM_USER
+    merged = replace(
+        primary,
+        person=person,
+        links=(*primary.links, *(replace(link, origin=link.origin or other.origin) for link in other.links)),
+        fame=max(primary.fame, other.fame),
+        died=primary.died or other.died,
+        origins=primary.origins | gained,
+    )
+    return merged.with_aliases((*primary.aliases, *new_aliases))
