@@ -21,7 +21,7 @@ _POSTS_ON = either(
 )
 
 POSTED = re.compile(rf"\b{_POSTS_ON}\s+{_ITS}$", re.I)
-"""Somebody posts on the platform."""
+"""Somebody posts on the platform: "she wrote on Instagram"."""
 
 _VIA = either(
     r"via|through|according\s+to|per",
@@ -41,25 +41,28 @@ USER_WRITES = re.compile(
     rf"{one_from('verbs of users')}\b",
     re.I,
 )
+"""The platform's users say something: "one Instagram user wrote"."""
 
 POST_BY = re.compile(rf"\b(?:{POSTING}|{SAYING}|reads?)\b", re.I)
+"""A verb which shows that the sentence reports a post: "her Instagram story reads"."""
 
 OPENS_POST = re.compile(rf"^\W*(?:over\s+)?(?:on|in|via|through|taking\s+to|writing\s+on|posting\s+on)\s+{_ITS}$", re.I)
-"""On Instagram, she wrote ..."""
+"""The sentence begins with the platform: "On Instagram, she wrote"."""
 
 PLAINLY_ON = re.compile(r"\b(?:on|to|via|over\s+on)\s+(?:the\s+)?[“\"‘'(]?$", re.I)
-"""The words that a platform needs before its name if that is also a word."""
+"""The words that a platform needs before its name if that is also a word: "on Threads"."""
 
 _HAS = r"(?:has|have|had|with(?!\s+(?:his|her|their)\b)|gain\w*|amass\w*|boast\w*|lost)"
 _HAS_FOLLOWERS = rf"{_HAS}\b[^.;,]{{0,30}}\b(?:followers?|subscribers?|fans)"
 
 NOT_A_POST = re.compile(rf"\b(?:{_HAS_FOLLOWERS}|{one_from('account activity')})\b[^.;,]{{0,40}}$", re.I)
-"""Words about a platform that are not about a post: an account, its followers, a popular clip."""
+"""Words about an account or a popular clip, and not about a post: "has a million followers on TikTok"."""
 
 TWEETED = re.compile(r"\b(?:re-?)?tweet(?:ed|ing)\b", re.I)
+"""The verb always means a post: "he tweeted"."""
 
 TWEET = re.compile(r"\btweets?\b", re.I)
-"""The verb always means a post. The noun means one only if it says something."""
+"""The noun means a post only with one of the next two patterns."""
 
 SAID_IN_TWEET = re.compile(
     either(
@@ -68,8 +71,10 @@ SAID_IN_TWEET = re.compile(
         r"\b(?:he|she|they|who|[A-Z][\w’-]+[^s\W])\s+(?:(?:also|later|\w+ly)\s+)?$",
     )
 )
+"""The words before the noun: "she said in a tweet"."""
 
 TWEET_SAYS = re.compile(r"\s*(?:\w+\s+)?(?:reads?|said|says|saying|[,:]?\s*[\"“])")
+"""The words after the noun: "the tweet reads"."""
 
 INSTAGRAMMED = re.compile(r"\binstagram(?:med|ming)\b", re.I)
 

@@ -119,7 +119,7 @@ class SourcePoller:
         home_url = self._spider.home_url
         home = await self.fetcher.fetch(SourcePoll(is_trial=True), home_url)
         robots = await self.fetch_robots()
-        pages = list(self.reader.unexpected_pages)
+        pages = list(self.reader.results.unexpected_pages)
         if home is not None:
             listing = await self.reader.parse_listing(SourcePoll(is_trial=True), home.url, home)
             self._spider.detect_move(home_url, home.url, listing.links if listing else ())

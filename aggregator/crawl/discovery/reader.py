@@ -1,7 +1,7 @@
 """Reads a source with the reader for its format, and keeps what the sources of a crawl have shown."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from scrapy.http import Response
@@ -21,14 +21,40 @@ from aggregator.crawl.discovery.visit import SourceVisit
 OVERLAP = timedelta(hours=1)  # with the last poll, so that what was published during it is included
 
 
-class SourceReader:
-    """Reads the sources of one crawl. state: that of the previous crawl.
+@dataclass(slots=True)
+class SourceResults:
+    """What the sources of one crawl have shown so far, besides their links.
 
-    again: read on after a page whose stories are known, as a first crawl would.
-    feed_links: the first page of each feed, by URL.
+    gaps: the next value of `DiscoveryState.gaps`. feed_links: the first page of each feed, by URL.
     has_gap: a feed has no item in common with its last version. unfilled: the URLs of those without older pages.
     unexpected_pages: those that came instead of a feed or sitemap, and may link to one.
-    gaps: the next value of `DiscoveryState.gaps`.
+    """
+
+    gaps: dict[str, datetime]
+    feed_links: dict[str, Sequence[Link]] = field(default_factory=dict)
+    has_gap: bool = False
+    unfilled: list[str] = field(default_factory=list)
+    unexpected_pages: list[Response] = field(default_factory=list)
+
+    def add_feed(self, version: FeedVersion) -> None:
+        """Keep the first page of a feed and its gap, with which the next poll compares the feed."""
+        url, gap = version.url, version.gap
+        is_retry = self.gaps.pop(url, None) is not None
+        self.feed_links[url] = version.links
+        if gap is None:
+            return
+        self.has_gap |= not is_retry
+        if not gap.is_filled:
+            self.unfilled.append(url)
+        if gap.retry_from:  # the next poll must find the same gap
+            self.gaps[url] = gap.retry_from
+            del self.feed_links[url]
+
+
+class SourceReader:
+    """Reads the sources of one crawl, and adds what they show to `results`. state: that of the previous crawl.
+
+    again: read on after a page whose stories are known, as a first crawl would.
     """
 
     def __init__(
@@ -43,11 +69,7 @@ class SourceReader:
         self.spider = spider
         self.fetcher = fetcher
         self.recorder = recorder
-        self.feed_links: dict[str, Sequence[Link]] = {}
-        self.has_gap = False
-        self.unfilled: list[str] = []
-        self.unexpected_pages: list[Response] = []
-        self.gaps = dict(state.gaps)
+        self.results = SourceResults(dict(state.gaps))
         self._state = state
         self._again = again
         self._feeds = FeedReader(state, self.gap_start, self.drop_placeholder_dates)
@@ -76,11 +98,11 @@ class SourceReader:
     async def _read_from(self, visit: SourceVisit, source: Source, url: str, since: datetime | None) -> None:
         if source.kind == "feed":
             findings = await self._feeds.read(visit, url)
-            self.unexpected_pages += findings.unexpected_pages
+            self.results.unexpected_pages += findings.unexpected_pages
             for version in findings.versions:
-                self._remember_feed(version)
+                self.results.add_feed(version)
         elif source.kind == "sitemap":
-            self.unexpected_pages += await self._sitemaps.read(visit, url, since)
+            self.results.unexpected_pages += await self._sitemaps.read(visit, url, since)
         else:
             old_posts = await read_listing(visit, url)
             await self.recorder.mark_history(old_posts)
@@ -113,17 +135,3 @@ class SourceReader:
 
     def _begin_visit(self, poll: SourcePoll) -> SourceVisit:
         return SourceVisit(self.spider, self.fetcher, self.recorder, poll, self.max_pages, self._again)
-
-    def _remember_feed(self, version: FeedVersion) -> None:
-        """Keep the first page of a feed and its gap, with which the next poll compares the feed."""
-        url, gap = version.url, version.gap
-        is_retry = self.gaps.pop(url, None) is not None
-        self.feed_links[url] = version.links
-        if gap is None:
-            return
-        self.has_gap |= not is_retry
-        if not gap.is_filled:
-            self.unfilled.append(url)
-        if gap.retry_from:  # the next poll must find the same gap
-            self.gaps[url] = gap.retry_from
-            del self.feed_links[url]

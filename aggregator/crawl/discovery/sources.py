@@ -111,11 +111,12 @@ class Discovery:
     async def _handle_gaps(self) -> None:
         """Search the sitemaps for the stories that a feed has dropped unread, and record a gap that stays."""
         reader = self._poller.reader
-        if reader.unfilled and not self.spider.sitemaps and self._poller.is_outlet:
-            feed = reader.unfilled[0]
+        unfilled = reader.results.unfilled
+        if unfilled and not self.spider.sitemaps and self._poller.is_outlet:
+            feed = unfilled[0]
             activity = self._poller.activity.get(feed)
             await self._fill_gap(reader.gap_start(feed), activity.section if activity else "")
-        without_retry = set(reader.unfilled) - reader.gaps.keys()  # the next poll tries the others' pages again
+        without_retry = set(unfilled) - reader.results.gaps.keys()  # the next poll tries the others' pages again
         if without_retry and self._state.worked and not self._poller.has_read_sitemap:
             start = self._state.worked
             if self._state.all_worked:  # these feeds may have failed since then, while other sources worked
@@ -196,12 +197,12 @@ class Discovery:
         urls_in_use = {source.url for source in sources if source}
         seen = {feed: items for feed, items in self._state.seen.items() if feed in urls_in_use}
         activity = {url: value for url, value in self._state.activity.items() if url in urls_in_use}
-        state = self._state.with_next_pause(self.now, self._poller.reader.has_gap)
+        state = self._state.with_next_pause(self.now, self._poller.reader.results.has_gap)
         state = replace(
             self._with_poll(state, works=works),
             domains=tuple(sorted(self.spider.moved_to)),
-            seen=seen | hash_feed_items(self._poller.reader.feed_links),
-            gaps={feed: start for feed, start in self._poller.reader.gaps.items() if feed in urls_in_use},
+            seen=seen | hash_feed_items(self._poller.reader.results.feed_links),
+            gaps={feed: start for feed, start in self._poller.reader.results.gaps.items() if feed in urls_in_use},
             activity=activity | self._poller.activity,
         )
         self._state = state

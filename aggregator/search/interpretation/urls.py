@@ -37,7 +37,7 @@ def parse_url_query(text: str, index: Index) -> ParsedQuery | None:
 
 
 def _find_urls(text: str) -> list[str]:
-    """The URLs in a text, without the scheme. The values of `site:` and `url:` are none."""
+    """Return the URLs in a text, without the scheme. One after `site:` or `url:` is a filter, and is left out."""
     text = shorten_site_addresses(protect_addresses(text))
     pasted_urls = [url.rstrip(_PUNCTUATION).partition("://")[2] for url in _FULL_URL.findall(text)]
     bare = text.strip(_PUNCTUATION)

@@ -1,7 +1,10 @@
 """How important an event is as celebrity news, regardless of its age and of who reads it."""
 
 import re
+from collections import defaultdict
 from collections.abc import Collection, Sequence
+from itertools import chain
+from math import fsum
 
 from aggregator.happenings.news import is_look_back, title_mentions
 from aggregator.model import Story
@@ -58,9 +61,13 @@ def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, pe
     """
     if not stories:
         return 0.0
-    values = sorted((story_value(story, gazetteer, people), story.site) for story in distinct_reports(stories))
-    best_by_outlet = {site: value for value, site in values}
-    coverage = sum(best_by_outlet.values()) + STORY_WEIGHT * sum(value for value, _ in values[-MAX_COUNTED_STORIES:])
+    values_by_site = defaultdict[str, list[float]](list)
+    for story in distinct_reports(stories):
+        values_by_site[story.site].append(story_value(story, gazetteer, people))
+    values = sorted(chain.from_iterable(values_by_site.values()))
+    # `fsum` gives equal events the same weight, in whatever order their stories come.
+    outlets = fsum(map(max, values_by_site.values()))
+    coverage = outlets + STORY_WEIGHT * sum(values[-MAX_COUNTED_STORIES:])
     return coverage * 2 ** max(clarity(story.title) for story in stories)
 
 

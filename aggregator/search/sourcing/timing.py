@@ -14,7 +14,7 @@ MAX_AHEAD_OF_UTC = timedelta(hours=14)
 MAX_BEHIND_UTC = timedelta(hours=12)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class PublicationTime:
     """The interval in which a story was published.
 
@@ -36,16 +36,18 @@ class PublicationTime:
         """A date with low confidence, or after the first fetch, is rejected."""
         seen, dated = story.first_seen, story.published
         if dated is None:
-            return cls(seen, seen)
+            return cls(seen=seen, latest=seen)
         if story.published_confidence < MIN_DATE_CONFIDENCE:
-            return cls(seen, seen, doubt="its date is a guess")
+            return cls(seen=seen, latest=seen, doubt="its date is a guess")
         is_day = _lacks_time_of_day(story, dated)
         tolerance = MAX_AHEAD_OF_UTC if is_day else CLOCK_TOLERANCE
         if dated > seen + tolerance:
-            return cls(seen, seen, doubt="its date is after it was seen")
+            return cls(seen=seen, latest=seen, doubt="its date is after it was seen")
         if is_day:
-            return cls(seen, min(dated + DAY + MAX_BEHIND_UTC, seen), min(dated - MAX_AHEAD_OF_UTC, seen), dated, True)
-        return cls(seen, min(dated, seen), min(dated, seen), dated)
+            earliest, latest = dated - MAX_AHEAD_OF_UTC, dated + DAY + MAX_BEHIND_UTC  # that day in any time zone
+        else:
+            earliest = latest = dated
+        return cls(seen=seen, latest=min(latest, seen), earliest=min(earliest, seen), dated=dated, is_day=is_day)
 
     @property
     def is_exact(self) -> bool:
