@@ -86,7 +86,7 @@ CEILINGS = {
     "cli.events.show:MAX_STORIES": 2000,
     "cli.terminal.log:MAX_BUFFERED_RECORDS": 5000,
     "python_api.mcp_server:MAX_STORIES": 200,
-    "watch.report.building:MAX_LISTED_STORIES": 20_000,
+    "watch.report.section_builder:MAX_LISTED_STORIES": 20_000,
     "search.stand_ins:MAX_COPIES": 2000,
     "watch.backtest:MAX_SIMULATED_STORIES": 5000,
     "watch.state:MAX_BULLETINS": 500,

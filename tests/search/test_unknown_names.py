@@ -11,8 +11,8 @@ from aggregator.search.names.lookup import describe_unknown_names, find_name
 from aggregator.utils.days import Clock
 from aggregator.watch import Watch, WatchQueryParser
 from aggregator.watch.report import build_report, render_text
-from aggregator.watch.report.building import UnknownName, find_unknown_name
 from aggregator.watch.report.sending import weekly_report
+from aggregator.watch.report.subjects import UnknownName, find_unknown_name
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.searching import GAZETTEER, ZORA, Find, result_ids
 from tests.support.stories import day, make_story

@@ -1,6 +1,7 @@
 """Lists the names of a watch for a report with a line for each: a roster's members, or more than ten typed names."""
 
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 
 from aggregator.index.query.nodes import (
     Best,
@@ -26,8 +27,14 @@ from aggregator.people.gazetteer.rosters import list_members
 from aggregator.search.names.lookup import resolve_names
 from aggregator.watch.query.parsing import WatchQuery
 from aggregator.watch.query.scope import WatchScope
-from aggregator.watch.report.building import ReportSubject, UnknownName
-from aggregator.watch.report.subjects import Topic, find_topic, member_subject, title_topic, whole_group
+from aggregator.watch.report.subjects import (
+    QuerySubject,
+    ReportSubject,
+    UnknownName,
+    find_title_or_group,
+    member_subject,
+    title_subject,
+)
 
 REST_NAME = "Other matching stories"
 
@@ -43,7 +50,7 @@ def list_printed_subjects(query: Node) -> list[ReportSubject]:
     """Return the unlisted names that a query looks for, and the quoted phrases that it joins with OR."""
     unknown_names = find_unknown_names(query)
     titles = [text for text in _list_quoted_alternatives(query) if text not in unknown_names]
-    return [*map(UnknownName, unknown_names), *map(title_topic, titles)]
+    return [*map(UnknownName, unknown_names), *map(title_subject, titles)]
 
 
 def list_names(query: WatchQuery, gazetteer: Gazetteer) -> list[ReportSubject]:
@@ -71,11 +78,12 @@ def find_condition(query: Node, subjects: Sequence[ReportSubject], gazetteer: Ga
     return all_of(*(part for part in parts if not needed.issubset(_list_alternatives(part))))
 
 
-def build_rest(query: Node, subjects: Sequence[ReportSubject], gazetteer: Gazetteer) -> Topic:
+def build_rest(query: Node, subjects: Sequence[ReportSubject], gazetteer: Gazetteer) -> QuerySubject:
     """Return a subject for the stories of a query that name none of its subjects, as "NAMES OR wedding" has them."""
     named = [*_list_own_leaves(subject, gazetteer) for subject in subjects]
     named += (match_name_as_printed(subject.name) for subject in subjects if isinstance(subject, UnknownName))
-    return Topic("search", REST_NAME, REST_NAME, "", all_of(without_preferences(query), Not(any_of(named))))
+    rest = all_of(without_preferences(query), Not(any_of(named)))
+    return QuerySubject(kind="search", id=REST_NAME, name=REST_NAME, text="", query=rest)
 
 
 def only_lists_people(query: Node) -> bool:
@@ -98,12 +106,12 @@ def _list_quoted_alternatives(query: Node) -> list[str]:
     return [part.text for part in query.parts if isinstance(part, Phrase) and part.is_exact]
 
 
-def _find_groups(names: Sequence[str], ids: Collection[str], gazetteer: Gazetteer) -> Iterator[Topic]:
+def _find_groups(names: Sequence[str], ids: Collection[str], gazetteer: Gazetteer) -> Iterator[QuerySubject]:
     """Yield the groups among the typed names. ids: the people whom the query asks for, and doesn't exclude."""
     for name in names:
-        topic = find_topic(name, gazetteer, means_people=True)
-        if topic and topic.kind == "group" and all(gazetteer.person(id).id in ids for id in topic.people):
-            yield whole_group(topic)
+        group = find_title_or_group(name, gazetteer, means_people=True)
+        if group and group.kind == "group" and all(gazetteer.person(id).id in ids for id in group.people):
+            yield replace(group, is_whole=True)
 
 
 def _find_one_person(name: str, gazetteer: Gazetteer) -> set[str]:
@@ -116,7 +124,7 @@ def _list_own_leaves(subject: ReportSubject, gazetteer: Gazetteer) -> list[Node]
     """Return the alternatives that a query must have to match all stories of a subject."""
     if isinstance(subject, UnknownName):
         return [Exact("name", subject.name)]
-    if isinstance(subject, Topic):
+    if isinstance(subject, QuerySubject):
         return [Exact("celebrity", id) for id in subject.people] or [subject.query]
     person_id = subject if isinstance(subject, str) else subject.id
     return [Exact("celebrity", id) for id in gazetteer.ids(person_id)]

@@ -12,7 +12,7 @@ from aggregator.search.words.own_synonyms import NO_SYNONYMS, OwnSynonyms
 from aggregator.utils.days import Clock
 from aggregator.watch.query.parsing import WatchQuery, WatchQueryParser, describe_query
 from aggregator.watch.report import CoverageReport, build_report
-from aggregator.watch.report.building import EVERYTHING, MAX_NAMES, MAX_PEOPLE, ReportSubject, name_rosters
+from aggregator.watch.report.building import EVERYTHING, MAX_NAMES, MAX_PEOPLE, name_rosters
 from aggregator.watch.report.names import (
     build_rest,
     find_condition,
@@ -22,7 +22,7 @@ from aggregator.watch.report.names import (
     report_people,
 )
 from aggregator.watch.report.report_days import find_report_period
-from aggregator.watch.report.subjects import query_topic
+from aggregator.watch.report.subjects import ReportSubject, search_subject
 from aggregator.watch.watch import Watch
 
 
@@ -66,10 +66,10 @@ class WatchReportBuilder:
     def build_total(self, report_day: date) -> CoverageReport:
         """Return a report with one section for all stories of the query. Raises BadInput."""
         people = report_people(self.query, self.gazetteer)
-        topic = query_topic(self.watch.query, self.query, people, self.gazetteer)
+        subject = search_subject(self.watch.query, self.query, people, self.gazetteer)
         if self._has_roster:
-            topic = replace(topic, name=self.description)
-        return self._build([topic], report_day, EVERYTHING, MAX_PEOPLE)
+            subject = replace(subject, name=self.description)
+        return self._build([subject], report_day, EVERYTHING, MAX_PEOPLE)
 
     @cached_property
     def description(self) -> str:

@@ -21,10 +21,10 @@ from aggregator.utils.days import Clock
 from aggregator.watch.report import (
     CoverageReport,
     build_report,
-    building,
     parse_report_period,
     report_mail,
     report_workbook,
+    section_builder,
 )
 from aggregator.watch.report.compared_periods import close_period, previous_period
 from aggregator.watch.report.sections import CoverageTotals, ReportCount
@@ -132,7 +132,7 @@ def test_a_report_shows_only_the_reliable_forms_of_labels(tmp_path: Path) -> Non
 def test_events_are_counted_beyond_the_limit_of_an_aggregation(
     filled_index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(building, "MAX_BUCKETS", 2)
+    monkeypatch.setattr(section_builder, "MAX_BUCKETS", 2)
     assert build_report(filled_index, GAZETTEER, ["zora-quill"], WEEK, CLOCK).people[0].totals.events == 3
 
 
@@ -183,8 +183,8 @@ def test_the_workbook_has_a_chart(report: CoverageReport) -> None:
 
 
 def test_the_workbook_says_how_many_stories_it_leaves_out(filled_index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(building, "MAX_LISTED_STORIES", 4)
-    monkeypatch.setattr(building, "STORIES_PER_PAGE", 2)
+    monkeypatch.setattr(section_builder, "MAX_LISTED_STORIES", 4)
+    monkeypatch.setattr(section_builder, "STORIES_PER_PAGE", 2)
     report = build_report(filled_index, GAZETTEER, ["zora-quill"], WEEK, CLOCK, with_stories=True)
     sheet = load_workbook(BytesIO(report_workbook(report)))["Stories"]
     assert sheet["E6"].value == "Older stories that are not listed: 1. Choose a shorter period."

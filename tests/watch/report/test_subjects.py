@@ -14,9 +14,8 @@ from aggregator.utils.days import Clock
 from aggregator.watch import WatchQueryParser
 from aggregator.watch.query.scope import people_in_query
 from aggregator.watch.report import CoverageReport, build_report, render_text
-from aggregator.watch.report.building import UnknownName, find_subjects
 from aggregator.watch.report.rendering import report_query
-from aggregator.watch.report.subjects import query_topic
+from aggregator.watch.report.subjects import UnknownName, find_subjects, search_subject
 from tests.support.backends import BACKENDS, open_filled_index
 from tests.support.stories import day, make_person, make_story
 
@@ -127,7 +126,7 @@ def test_a_name_without_words_is_no_title(index: Index, name: str) -> None:
 )
 def test_a_query_has_one_section(index: Index, text: str, counts: dict[str, int], address: str) -> None:
     query = WatchQueryParser.from_gazetteer(lambda: GAZETTEER, CLOCK).parse(text).node
-    topic = query_topic(text, query, list(people_in_query(query)), GAZETTEER)
-    report = build_report(index, GAZETTEER, [topic], WEEK, CLOCK)
+    subject = search_subject(text, query, list(people_in_query(query)), GAZETTEER)
+    report = build_report(index, GAZETTEER, [subject], WEEK, CLOCK)
     assert count_stories(report) == counts
     assert report_query(report).startswith(address)
