@@ -4,6 +4,8 @@ import importlib
 import inspect
 import pkgutil
 import re
+from itertools import groupby
+from operator import attrgetter
 from pathlib import Path
 
 import aggregator.demo.spiders
@@ -86,12 +88,19 @@ def test_verified_language_and_country_are_well_formed() -> None:
         assert re.fullmatch(r"[A-Z]{2}", site.country), site.name
 
 
+def describe_site(site: type[NewsSpider]) -> str:
+    text = f"{(site.__doc__ or '').partition(':')[0]} `{site.name}`"
+    if site.closed_since:
+        return f"{text} (closed since {site.closed_since})"
+    return f"{text} (disabled)" if site.disabled_because else text
+
+
 def test_the_docs_list_exactly_the_shipped_sites() -> None:
     page = (Path(__file__).parents[2] / "docs" / "sites-reference.md").read_text(encoding="utf-8")
     rows = [line for line in page.partition("## Shipped sites")[2].splitlines() if line.startswith("|") and "`" in line]
+    sites = sorted(SHIPPED_SITES, key=attrgetter("language", "country", "name"))
     expected = [
-        f"| {(site.__doc__ or '').partition(':')[0]} | `{site.name}` | {site.language} | {site.country} "
-        f"| {f'closed since {site.closed_since}' if site.closed_since else site.disabled_because} |"
-        for site in sorted(SHIPPED_SITES, key=lambda site: site.name)
+        f"| {language} | {country} | {', '.join(map(describe_site, group))} |"
+        for (language, country), group in groupby(sites, attrgetter("language", "country"))
     ]
     assert rows == expected
