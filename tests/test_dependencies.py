@@ -98,7 +98,7 @@ def test_a_big_library_is_imported_only_where_it_is_listed(graph, library) -> No
 def test_every_dependency_is_explained() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
     names = {re.split(r"[<>=; ]", dependency)[0] for dependency in project["dependencies"]}
-    page = (ROOT / "docs" / "why.md").read_text().casefold()
+    page = (ROOT / "docs" / "internals.md").read_text().partition("## Libraries")[2].casefold()
     assert not {name for name in names if name.casefold() not in page}
 
 
