@@ -8,7 +8,7 @@ from aggregator.channels.subscriptions import has_unsubscribed
 from aggregator.digest.daily.daily_files import DailyFiles
 from aggregator.digest.daily.due import ListOtherSeries, describe_delays, send_due
 from aggregator.digest.rendering.own_templates import list_template_warnings
-from aggregator.digest.sending.skipped_days import describe_skipped_days, was_empty
+from aggregator.digest.sending.day_ranges import describe_skipped_days, was_empty
 from aggregator.digest.service import DigestService
 from aggregator.errors import AggregatorError
 

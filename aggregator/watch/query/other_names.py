@@ -3,9 +3,10 @@
 from collections.abc import Callable, Collection
 
 from aggregator.index import Index
-from aggregator.index.query.nodes import Node
+from aggregator.index.query.nodes import And, Constant, Exact, Node, Not, Or, any_of, map_children
 from aggregator.index.query.unknown_names import is_full_name, match_name_as_printed
 from aggregator.people import Gazetteer
+from aggregator.search.names.korean_names import find_respelled_ids
 from aggregator.search.names.lookup import find_unlisted_name, match_listed_name, remove_possessive
 from aggregator.search.names.namesakes import offer_id
 
@@ -45,3 +46,19 @@ class OtherNames:
 
     def _is_printed(self, name: str) -> bool:
         return self._index is not None and find_unlisted_name(name, self._gazetteer(), self._index) is not None
+
+
+def keep_respelled_subjects(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
+    """Let each `about:` of an unlisted spelling also accept the listed person for whom the tagger takes it.
+
+    A story must still print the spelling, because the watch may be meant for a namesake.
+    """
+    match node:
+        case And((Or((Exact("name", name), _)) as printed, Constant(subject))):  # from `match_about_unknown_name`
+            if ids := find_respelled_ids(name, gazetteer()):
+                about = any_of(Exact("about", id) for id in ids)
+                # The double negation keeps alerts and reports from taking the person for one whom the watch follows.
+                return And((printed, Constant(Or((subject, Not(Not(about)))), 0)))
+        case And() | Or() | Not():
+            return map_children(node, lambda child: keep_respelled_subjects(child, gazetteer))
+    return node

@@ -35,8 +35,7 @@ from aggregator.search.words.times import note_ambiguous_date, split_time
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize
 from aggregator.watch.query.old_queries import keep_people, keep_word_forms
-from aggregator.watch.query.other_names import OtherNames
-from aggregator.watch.query.respelled_names import keep_respelled_subjects
+from aggregator.watch.query.other_names import OtherNames, keep_respelled_subjects
 from aggregator.watch.watch import Watch
 
 EVERYTHING = Everything()
