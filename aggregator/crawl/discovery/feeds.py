@@ -28,6 +28,7 @@ from aggregator.model import Headline
 from aggregator.reading import jsonld
 from aggregator.reading.charset import decode
 from aggregator.reading.media import is_story_image
+from aggregator.utils.batches import group_by_size
 
 # Some servers have a web page at the same URL, and send it to clients that prefer HTML.
 ACCEPT = "application/rss+xml, application/atom+xml, application/feed+json, application/xml;q=0.9, */*;q=0.5"
@@ -77,22 +78,10 @@ def parse_whole_feed(body: bytes, url: str, content_type: str, *, on_limit: OnLi
     if not feed.entries or len(feed.head) + len(feed.tail) > MAX_XML_CHARS // 4:
         on_limit(cuts[0])
         return links
-    parts = (f"{feed.head}{entries}{feed.tail}" for entries in _join_entries(feed.entries))
+    groups = group_by_size(feed.entries, len, MAX_XML_CHARS // 2, MAX_ENTRIES)
+    parts = ("".join((feed.head, *entries, feed.tail)) for entries in groups)
     all_links = [link for part in parts for link in _parse_xml_feed(part, url, on_limit) if not is_empty_post(link)]
     return newest_links(all_links, len(all_links))
-
-
-def _join_entries(entries: Sequence[str]) -> Iterator[str]:
-    """Yield the entries in groups that are within the limits of a feed."""
-    group: list[str] = []
-    size_chars = 0
-    for entry in entries:
-        if group and (len(group) == MAX_ENTRIES or size_chars + len(entry) > MAX_XML_CHARS // 2):
-            yield "".join(group)
-            group, size_chars = [], 0
-        group.append(entry)
-        size_chars += len(entry)
-    yield "".join(group)
 
 
 def _decode_feed(body: bytes, url: str, content_type: str) -> str:

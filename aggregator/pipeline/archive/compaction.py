@@ -8,10 +8,10 @@ from shutil import copyfileobj
 
 from aggregator.errors import ArchiveFull
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.archive.batches import group_by_size
 from aggregator.pipeline.archive.packing import RecordLocation, locate_records, pack_files
 from aggregator.pipeline.archive.rewriting import COMPACTION_SUFFIX, delete_leftovers, write_atomically
 from aggregator.pipeline.archive.runs import DONE
+from aggregator.utils.batches import group_by_size
 from aggregator.utils.file_locks import lock_directory
 
 MIN_AGE = timedelta(days=2)  # no process still writes to a run this old

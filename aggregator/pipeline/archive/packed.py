@@ -18,7 +18,7 @@ from typing import BinaryIO, NamedTuple
 
 import msgspec
 
-from aggregator.pipeline.archive.batches import group_by_size
+from aggregator.utils.batches import group_by_size
 
 log = logging.getLogger(__name__)
 SUFFIX = ".warc.zst"
