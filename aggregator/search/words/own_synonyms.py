@@ -105,15 +105,8 @@ def _load_version(path: Path, stamp: FileStamp) -> OwnSynonyms:
 def _read_file(path: Path, stamp: FileStamp) -> OwnSynonyms:
     if not path.is_file() or stamp.size_bytes > MAX_FILE_BYTES:
         return OwnSynonyms(faults=(f"it is skipped, because it is not a file of at most {MAX_FILE_BYTES:,} bytes",))
-    data = path.read_bytes()
-    # Every new project has this file, and its searches should not load chardet.
-    if data.isascii() and b"\0" not in data:
-        return parse_synonyms(data.decode())
     notes: list[str] = []
-    try:
-        text = decode_text(data, path.name, notes.append)
-    except BadInput:  # only the damaged lines are skipped
-        text = data.decode("utf-8-sig", errors="replace")
+    text = decode_text(path.read_bytes(), path.name, notes.append, strict=False)  # only damaged lines are skipped
     synonyms = parse_synonyms(text)
     return replace(synonyms, faults=(*synonyms.faults, *notes))
 
