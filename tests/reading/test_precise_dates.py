@@ -40,6 +40,13 @@ def test_a_feed_corrects_only_the_zone_of_a_page(on_page: str, in_feed: str, exp
     assert f"{read(meta, listed=datetime.fromisoformat(f'2026-11-05T{in_feed}Z')).published:%H:%M}" == expected
 
 
+def test_a_feed_that_gives_the_time_of_the_update_does_not_correct_the_zone() -> None:
+    published = '<meta property="article:published_time" content="2026-11-05T11:07Z">'
+    updated = '<meta property="article:modified_time" content="2026-11-05T14:07Z">'
+    story = read(published + updated, listed=datetime(2026, 11, 5, 14, 7, tzinfo=UTC))
+    assert story.published == datetime(2026, 11, 5, 11, 7, tzinfo=UTC)
+
+
 @pytest.mark.parametrize(("hours", "age"), [(6.5, "6 hours"), (80, "3 days"), (200, "1 week")])
 def test_a_greater_age_does_not_replace_the_stored_minute(hours: float, age: str) -> None:
     first = read('<span class="date">10 minutes ago</span>')

@@ -133,6 +133,16 @@ def test_only_both_ends_of_a_long_undated_index_are_requested(runner: CrawlRunne
     assert len(requested_paths) <= 12
 
 
+def test_an_empty_last_sitemap_does_not_hide_the_one_before_it(runner: CrawlRunner, site: MockSite) -> None:
+    paths = [f"/map{n}.xml" for n in range(1, 15)]
+    children = "".join(f"<sitemap><loc>{site.url(path)}</loc></sitemap>" for path in paths)
+    site.put("/index.xml", f"<sitemapindex>{children}</sitemapindex>")
+    for path in paths:
+        site.put(path, "<urlset></urlset>")
+    site.put("/map13.xml", f"<urlset><url><loc>{site.url(site.add_story('/story/1'))}</loc></url></urlset>")
+    assert runner.crawl({"sitemaps": (site.url("/index.xml"),)}, [site.address]).paths == ["/story/1"]
+
+
 def test_the_children_of_an_unchanged_index_are_requested_again(runner: CrawlRunner, site: MockSite) -> None:
     site.put("/index.xml", f"<sitemapindex><sitemap><loc>{site.url('/map.xml')}</loc></sitemap></sitemapindex>")
     for n in (1, 2):
