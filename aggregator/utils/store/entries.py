@@ -1,7 +1,7 @@
 """A small versioned key-value store for everything that is neither a story nor a page: watches, API keys, leases."""
 
 import json
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol
 
@@ -10,6 +10,7 @@ from aggregator.errors import BadInput, IndexUnavailable
 MAX_UPDATE_ATTEMPTS = 20
 MAX_KEY_BYTES = 512
 MAX_VALUE_BYTES = 64 << 10
+ALERT_KIND = "alert"  # keys: NAME for the state of a watch, NAME/SLOT for a bulletin, digest:NAME:… for sent digests
 READER_KIND = "reader"
 MAX_READER_BYTES = 1 << 20  # all lists of a reader are one entry, so that a page needs one request for them
 
@@ -97,12 +98,24 @@ def update_entry(
     edit: gets the current entry or None, and returns the new value, or None to change nothing. It may be called
     several times.
     """
-    for _ in range(MAX_UPDATE_ATTEMPTS):
-        current = store.get_entry(kind, key)
+    for current in _read_for_each_attempt(store, kind, key):
         value = edit(current)
         if value is None:
-            return current
-        updated = store.put_entry(kind, key, value, current.version if current else None)
-        if updated:
+            break
+        if updated := store.put_entry(kind, key, value, current.version if current else None):
             return updated
+    return current
+
+
+def remove_entry(store: KeyValueStore, kind: str, key: str) -> bool:
+    """Delete an entry whatever its version is, retrying on conflicts. Returns False if there was none."""
+    for current in _read_for_each_attempt(store, kind, key):
+        if current is None or store.delete_entry(kind, key, current.version):
+            break
+    return current is not None
+
+
+def _read_for_each_attempt(store: KeyValueStore, kind: str, key: str) -> Iterator[StoreEntry | None]:
+    for _ in range(MAX_UPDATE_ATTEMPTS):
+        yield store.get_entry(kind, key)
     raise IndexUnavailable(f"could not update the {kind} {key!r} because other processes keep changing it; try again")
