@@ -15,8 +15,7 @@ from aggregator.index.completeness import UNFINISHED_COPY, clear_unfinished_copi
 from aggregator.index.query.nodes import Exact
 from aggregator.index.query.visibility import ALL_STORED, including_hidden
 from aggregator.index.rejections import RejectedStory, StoryWriter, write_accepted
-from aggregator.index.takedowns import KIND as TAKEDOWN_KIND
-from aggregator.index.takedowns import TakedownCache, load_takedowns
+from aggregator.index.takedowns import TAKEDOWNS, TakedownCache, load_takedowns
 from aggregator.model import PageRecord, Story
 from aggregator.revisions.corrections import join_corrections
 from aggregator.utils.store.entries import KeyValueStore
@@ -94,7 +93,7 @@ class CopySteps:
     def copy_entries(self, *, overwrite: bool, skipped_kinds: Collection[str] = INTERNAL_KINDS) -> int:
         """Copy the key-value store. Takedowns come first, so that a finished one has cleaned all the other entries."""
         count = 0
-        for kind in sorted(self._source.entry_kinds(), key=lambda kind: kind != TAKEDOWN_KIND):
+        for kind in sorted(self._source.entry_kinds(), key=lambda kind: kind != TAKEDOWNS.kind):
             if kind in skipped_kinds:
                 continue
             for entry in self._source.list_entries(kind):
@@ -188,7 +187,7 @@ class IndexCopier:
                 f"the target already has {counts.stories} stories and {counts.pages} pages; "
                 "choose an empty index, or add --into-existing"
             )
-        if self._target.list_entries(TAKEDOWN_KIND):
+        if self._target.list_entries(TAKEDOWNS.kind):
             raise BadInput("the target already has takedowns; choose an empty index, or add --into-existing")
 
     def _merge_stories(self, stories: Sequence[Story]) -> None:

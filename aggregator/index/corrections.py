@@ -12,10 +12,9 @@ from aggregator.clusters.dedupe.assignments import MANUAL_PREFIX
 from aggregator.index.base import Index
 from aggregator.model import Correction, Story
 from aggregator.revisions.corrections import with_corrections
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import StoreEntry, update_entry
+from aggregator.utils.store.entries import StoreEntry
+from aggregator.utils.store.table import EntryTable
 
-KIND = "correction"  # of the entries in the key-value store, which are under the id of the story
 BULK_COUNT = "count"  # in the log, the detail that only a correction of many stories has: their number
 
 CorrectionsEdit = Callable[[tuple[Correction, ...]], tuple[Correction, ...]]
@@ -30,19 +29,21 @@ class EditorDecisions:
     placed_by: str = ""
 
 
+DECISIONS = EntryTable.of_dataclass("correction", EditorDecisions)  # by story id
+
+
 def restore_decisions(story: Story, entry: StoreEntry | None) -> Story:
     """A story that is new to the index, with what editors decided when it was there before."""
     if entry is None:
         return story
-    decisions = from_dict(EditorDecisions, entry.value)
+    decisions = DECISIONS.decode(entry.value)
     if decisions.event:
         story = replace(story, cluster=decisions.event, joined=f"{MANUAL_PREFIX}{decisions.placed_by}")
     return with_corrections(story, decisions.corrections)
 
 
 def load_decisions(index: Index, story_id: str) -> EditorDecisions:
-    entry = index.get_entry(KIND, story_id)
-    return from_dict(EditorDecisions, entry.value if entry else {})
+    return DECISIONS.get(index, story_id) or EditorDecisions()
 
 
 def add_correction(index: Index, story_id: str, correction: Correction) -> None:
@@ -60,7 +61,7 @@ def remove_correction(index: Index, story_id: str, correction_id: str) -> None:
 
 def find_decided_stories(index: Index, correction_id: str) -> list[str]:
     """Return the ids of the stories whose decisions have a correction. They may be merged or deleted by now."""
-    return [entry.key for entry in index.list_entries(KIND) if correction_id in list_correction_ids(entry)]
+    return [entry.key for entry in index.list_entries(DECISIONS.kind) if correction_id in list_correction_ids(entry)]
 
 
 def list_correction_ids(entry: StoreEntry) -> list[str]:
@@ -96,12 +97,6 @@ def unpin_stories(index: Index, reasons: Mapping[str, str]) -> None:
     index.unpin(reasons)
 
 
-def delete_decisions(index: Index, story_id: str) -> None:
-    """For a takedown, because a correction may hold a name from the story."""
-    while entry := index.get_entry(KIND, story_id):
-        index.delete_entry(KIND, story_id, entry.version)
-
-
 def _without(correction_id: str, corrections: tuple[Correction, ...]) -> tuple[Correction, ...]:
     return tuple(correction for correction in corrections if correction.id != correction_id)
 
@@ -126,6 +121,4 @@ def _apply_to_decisions(edit: CorrectionsEdit, decisions: EditorDecisions) -> Ed
 
 
 def _edit_decisions(index: Index, story_id: str, edit: Callable[[EditorDecisions], EditorDecisions]) -> None:
-    update_entry(
-        index, KIND, story_id, lambda entry: to_dict(edit(from_dict(EditorDecisions, entry.value if entry else {})))
-    )
+    DECISIONS.update(index, story_id, edit, EditorDecisions())

@@ -11,9 +11,10 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import UTC, datetime, timedelta
 
 from aggregator.model import Story
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
-HELD_ENTRY = ("held", "stories")  # kind and key; the value has the end of each hold by story id, as a Unix time
+HOLDS, KEY = EntryTable[dict[str, int]]("held", dict, dict), "stories"  # by story id, the Unix time when its hold ends
 MAX_HOLD = timedelta(hours=6)  # in case the crawl is killed, and no later one finishes its work
 MAX_HELD = 1_200  # an entry holds 64 KiB
 MAX_READS = 3  # a story that still moves after these waits for the next check or digest
@@ -21,34 +22,21 @@ MAX_READS = 3  # a story that still moves after these waits for the next check o
 
 def hold_stories(store: KeyValueStore, ids: Collection[str], duration: timedelta = MAX_HOLD) -> None:
     """Keep these stories from being reported until they are released, or *duration* has passed."""
-
-    def add_holds(entry: StoreEntry | None) -> dict[str, int]:
-        now = datetime.now(UTC)
-        end = int((now + duration).timestamp())
-        holds = _read_holds(entry) | dict.fromkeys(ids, end)
-        return _prune_holds(holds, now)
-
     if ids:
-        update_entry(store, *HELD_ENTRY, add_holds)
+        end = int((datetime.now(UTC) + duration).timestamp())
+        HOLDS.update(store, KEY, lambda holds: _prune_holds(holds | dict.fromkeys(ids, end)), {})
 
 
 def release_stories(store: KeyValueStore, ids: Collection[str]) -> None:
     """Let these stories be reported."""
-
-    def remove_holds(entry: StoreEntry | None) -> dict[str, int]:
-        holds = _read_holds(entry)
-        for id in ids:
-            holds.pop(id, None)
-        return _prune_holds(holds, datetime.now(UTC))
-
     if ids:
-        update_entry(store, *HELD_ENTRY, remove_holds)
+        HOLDS.update(store, KEY, lambda holds: _prune_holds(holds, released=set(ids)), {})
 
 
 def without_held(store: KeyValueStore, stories: Iterable[Story]) -> list[Story]:
     """Return the stories that are not held."""
     stories = list(stories)  # they are read before the holds, because a story is held before it is stored
-    holds = _read_holds(store.get_entry(*HELD_ENTRY))
+    holds = HOLDS.get(store, KEY) or {}
     now = datetime.now(UTC).timestamp()
     return [story for story in stories if holds.get(story.id, 0) <= now]
 
@@ -58,12 +46,8 @@ def placements(stories: Iterable[Story]) -> set[tuple[str, str, str | None]]:
     return {(story.id, story.event_id, story.duplicate_of) for story in stories}
 
 
-def _read_holds(entry: StoreEntry | None) -> dict[str, int]:
-    """Return the end of each hold as a Unix time, by story id."""
-    return dict(entry.value) if entry else {}
-
-
-def _prune_holds(holds: Mapping[str, int], now: datetime) -> dict[str, int]:
+def _prune_holds(holds: Mapping[str, int], released: Collection[str] = ()) -> dict[str, int]:
     """Leave out the holds that have ended. Of the others, keep as many of the last ones as fit into the entry."""
-    current = [(id, end) for id, end in holds.items() if end > now.timestamp()]
+    now = datetime.now(UTC).timestamp()
+    current = [(id, end) for id, end in holds.items() if id not in released and end > now]
     return dict(current[-MAX_HELD:])

@@ -4,17 +4,15 @@ import time
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Self
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.index.post_checksums import edition_checksums, post_checksums, text_checksums
 from aggregator.model import Page, Story
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, read_entries, update_entry
+from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.table import EntryTable
 from aggregator.utils.urls import BadUrl, canonical, story_id
 
-KIND = "forgotten"  # of the entries in the key-value store
 REFRESH_S = 30.0  # how often a running crawl reloads the takedowns
 MAX_URLS = 12  # of one story; an entry holds 64 KB, and a URL has up to 4,096 characters
 MAX_FETCHES = 200
@@ -99,9 +97,8 @@ class Takedown:
         sources = set(source_checksums(source_urls))
         return bool(sources) and (sources.issubset(self.sources) or sources.issuperset(self.sources))
 
-    @classmethod
-    def from_entry(cls, entry: StoreEntry) -> Self:
-        return from_dict(cls, entry.value)
+
+TAKEDOWNS = EntryTable.of_dataclass("forgotten", Takedown)  # by `Takedown.key`
 
 
 class TakedownCache:
@@ -187,27 +184,25 @@ class TakedownCache:
 
 def load_takedowns(index: Index) -> tuple[Takedown, ...]:
     """All takedowns, including lifted ones, oldest first. Raises IndexUnavailable."""
-    takedowns = map(Takedown.from_entry, index.list_entries(KIND))
-    return tuple(sorted(takedowns, key=lambda takedown: (takedown.at, takedown.what)))
+    return tuple(sorted(TAKEDOWNS.read(index).values(), key=lambda takedown: (takedown.at, takedown.what)))
 
 
 def find_earlier_try(index: Index, takedown: Takedown) -> Takedown | None:
     """Return the takedown of the same story or site that is in force, if there is one. Raises IndexUnavailable."""
-    entry = index.get_entry(KIND, takedown.key)
-    earlier = Takedown.from_entry(entry) if entry else None
+    earlier = TAKEDOWNS.get(index, takedown.key)
     return earlier if earlier and not earlier.lifted else None
 
 
 def load_taken_down_sites(store: KeyValueStore, among: Collection[str] | None = None) -> set[str]:
     """Return the sites whose takedown is in force. among: read only these sites. Raises IndexUnavailable."""
     keys = None if among is None else map(site_key, among)
-    takedowns = map(Takedown.from_entry, read_entries(store, KIND, keys))
+    takedowns = TAKEDOWNS.read(store, keys).values()
     return {takedown.what for takedown in takedowns if takedown.is_site and not takedown.lifted}
 
 
 def save_takedown(index: Index, takedown: Takedown) -> None:
     """Replaces an earlier takedown of the same story or site. Raises IndexUnavailable."""
-    update_entry(index, KIND, takedown.key, lambda _: to_dict(takedown))
+    TAKEDOWNS.put(index, takedown.key, takedown)
 
 
 def extend_takedowns(index: Index, checksums: Iterable[str]) -> None:
@@ -220,7 +215,7 @@ def extend_takedowns(index: Index, checksums: Iterable[str]) -> None:
     for takedown in load_takedowns(index):
         missing = set(added).difference(takedown.checksums)
         if not takedown.lifted and 0 < len(missing) < len(set(added)):
-            update_entry(index, KIND, takedown.key, extend)
+            update_entry(index, TAKEDOWNS.kind, takedown.key, extend)
 
 
 def limit_checksums(checksums: Iterable[str]) -> tuple[str, ...]:

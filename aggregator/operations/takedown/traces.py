@@ -12,7 +12,7 @@ from aggregator.digest.redaction import StoryFilter, redact_folder
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index.audit_log import load_changes, save_change
 from aggregator.index.base import Index
-from aggregator.index.corrections import BULK_COUNT, KIND, delete_decisions, list_correction_ids
+from aggregator.index.corrections import BULK_COUNT, DECISIONS, list_correction_ids
 from aggregator.index.takedowns import normalise_url
 from aggregator.index.unfinished_takedowns import load_unfinished
 from aggregator.operations.corrections.digest_files import open_digest_folder, render_corrected
@@ -113,7 +113,7 @@ def redact_corrections(index: Index, story_ids: Set[str]) -> None:
 
     The log keeps who made a correction and when.
     """
-    entries = [entry for entry in index.list_entries(KIND) if entry.key in story_ids]
+    entries = [entry for entry in index.list_entries(DECISIONS.kind) if entry.key in story_ids]
     correction_ids = {*list_correction_ids(entry) for entry in entries}
     for change in load_changes(index):
         if change.topic == "story" and change.details.get("story") in story_ids:
@@ -121,7 +121,7 @@ def redact_corrections(index: Index, story_ids: Set[str]) -> None:
         elif BULK_COUNT in change.details and change.id in correction_ids:
             save_change(index, replace(change, text=BULK_CORRECTION_TEXT.format(count=change.details[BULK_COUNT])))
     for entry in entries:  # last, because only they lead to a correction of many stories
-        delete_decisions(index, entry.key)
+        DECISIONS.delete(index, entry.key)
 
 
 def _clean_temporary_files(digest_dir: Path, is_unwanted: StoryFilter) -> list[str]:

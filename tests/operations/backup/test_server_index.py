@@ -19,8 +19,7 @@ from aggregator.index.embedded.snapshot_file import SnapshotFile
 from aggregator.index.lost_stories import find_loss
 from aggregator.index.post_checksums import post_checksums
 from aggregator.index.query.visibility import ALL_STORED
-from aggregator.index.takedowns import KIND as TAKEDOWN_KIND
-from aggregator.index.takedowns import Takedown, save_takedown
+from aggregator.index.takedowns import TAKEDOWNS, Takedown, save_takedown
 from aggregator.model import Correction, PageRecord, Story
 from aggregator.operations.backup import BackupResult, RestoredStories, create_backup, restore, verify_backup
 from aggregator.operations.backup.kept_stories import apply_saved_decisions
@@ -211,7 +210,7 @@ def test_a_restore_deletes_only_what_a_takedown_covers_that_the_index_has_lost(t
     taken_down = rng.sample(stories, 3)
     takedowns = [Takedown(story.canonical_url, False, NOW, "ada") for story in taken_down]
     takedowns += [Takedown(site, True, NOW, "ada") for site in ("glint", "pier")]
-    saved = {TAKEDOWN_KIND: {takedown.key: to_dict(takedown) for takedown in takedowns}}
+    saved = {TAKEDOWNS.kind: {takedown.key: to_dict(takedown) for takedown in takedowns}}
     with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
         put_and_group(index, stories)
         save_takedown(index, Takedown("pier", True, NOW, "ada", lifted=NOW))
@@ -228,7 +227,7 @@ def test_a_restore_deletes_a_taken_down_story_at_its_new_url_and_says_so(
     takedown = Takedown("https://tattle.example/old/jury", False, moved.fetched - DAY, "ada", checksums=checksums)
     with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
         put_and_group(index, [stays, moved])
-        apply_saved_decisions(index, {TAKEDOWN_KIND: {takedown.key: to_dict(takedown)}}, ())
+        apply_saved_decisions(index, {TAKEDOWNS.kind: {takedown.key: to_dict(takedown)}}, ())
         assert [story.id for story in list_stories(index)] == [stays.id]
     assert "have deleted 1 story" in caplog.text
 
