@@ -8,11 +8,10 @@ from datetime import UTC, datetime
 from itertools import count
 from typing import Any
 
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, is_valid_key, update_entry
+from aggregator.utils.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.table import EntryTable
 
 log = logging.getLogger(__name__)
-KIND = "change"  # of the entries in the key-value store
 LAST_CORRECTION = ("last_correction", "token")  # the kind and key of an entry that every correction changes
 MAX_TEXT_CHARS = 1000
 _SEQUENCE = count()  # orders the changes that one command makes at the same time
@@ -41,6 +40,9 @@ class LoggedChange:
     undone_by: str = ""
 
 
+LOGGED_CHANGES = EntryTable.of_dataclass("change", LoggedChange)  # by id
+
+
 def log_change(
     store: KeyValueStore,
     now: datetime,
@@ -55,7 +57,7 @@ def log_change(
     while True:
         change_id = f"{id_prefix(now)}-{next(_SEQUENCE) % 0x10000:04x}{secrets.token_hex(1)}"
         change = LoggedChange(change_id, now, by, topic, text[:MAX_TEXT_CHARS], owner, details or {})
-        if store.put_entry(KIND, change_id, to_dict(change), None):
+        if LOGGED_CHANGES.add(store, change_id, change):
             log.info("changed a %s by=%s id=%s", topic, by, change_id)
             return change
 
@@ -81,16 +83,11 @@ def id_prefix(at: datetime) -> str:
 
 def save_change(store: KeyValueStore, change: LoggedChange) -> LoggedChange:
     """Replace the entry that has the same id."""
-    update_entry(store, KIND, change.id, lambda _: to_dict(change))
+    LOGGED_CHANGES.put(store, change.id, change)
     return change
 
 
 def load_changes(store: KeyValueStore, viewer: str | None = None) -> list[LoggedChange]:
     """The entries that the key named *viewer* may see, newest first. None, for the operator, sees all."""
-    changes = (from_dict(LoggedChange, entry.value) for entry in reversed(store.list_entries(KIND)))
+    changes = reversed(LOGGED_CHANGES.read(store).values())
     return [change for change in changes if viewer is None or change.owner in ("", viewer)]
-
-
-def get_change(store: KeyValueStore, change_id: str) -> LoggedChange | None:
-    entry = store.get_entry(KIND, change_id) if is_valid_key(change_id) else None
-    return from_dict(LoggedChange, entry.value) if entry else None

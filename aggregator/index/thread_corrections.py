@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from aggregator.clusters.dedupe.clusterer import hold_lease
 from aggregator.clusters.threads.grouper import new_thread_id
-from aggregator.clusters.threads.records import PIN_KIND, current_thread_id, forget_merge, record_merge, record_pin
+from aggregator.clusters.threads.records import MERGES, PINS, current_thread_id, forget_merge
 from aggregator.errors import BadInput
 from aggregator.index.base import Index, Search
 from aggregator.index.query.nodes import Exact
@@ -27,7 +27,7 @@ def move_event(index: Index, event: str, thread: str | None) -> str | None:
             thread = current_thread_id(index, new_thread_id(event))
         elif thread is not None:
             thread = existing_thread(index, thread)
-        record_pin(index, event, thread)
+        PINS.put(index, event, thread)
         index.set_threads(dict.fromkeys(stories, thread))
     return thread
 
@@ -41,7 +41,7 @@ def merge_threads(index: Index, thread: str, into: str) -> str:
         thread, into = existing_thread(index, thread), existing_thread(index, into)
         if thread != into:
             index.set_threads(dict.fromkeys(_story_ids(index, Exact("thread", thread)), into))
-            record_merge(index, thread, into)
+            MERGES.put(index, thread, into)
     return into
 
 
@@ -58,9 +58,9 @@ def move_back(
         thread = before and current_thread_id(index, before)
         for event in events:
             if event not in unpinned:
-                record_pin(index, event, thread)
-            elif pin := index.get_entry(PIN_KIND, event):
-                index.delete_entry(PIN_KIND, event, pin.version)
+                PINS.put(index, event, thread)
+            else:
+                PINS.delete(index, event)
             index.set_threads(dict.fromkeys(_story_ids(index, Exact("cluster", event)), thread))
 
 

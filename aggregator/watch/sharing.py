@@ -6,7 +6,6 @@ from datetime import datetime
 from aggregator.channels import Channel
 from aggregator.errors import UnknownWatch
 from aggregator.index import Index, audit_log
-from aggregator.utils.store.entries import update_entry
 from aggregator.watch.store import get_watch, list_watches, replace_feed_secret, update_watch
 from aggregator.watch.watch import Watch
 
@@ -60,10 +59,5 @@ def revoke_watches(index: Index, key_name: str) -> RevokedWatches:
             recipients += [(watch, to) for to in watch.parsed_channels if watch.added_by.get(to.text) == key_name]
     for change in audit_log.load_changes(index, key_name):
         if change.owner == key_name:
-            update_entry(
-                index,
-                audit_log.KIND,
-                change.id,
-                lambda entry: {**entry.value, "owner": former_owner} if entry else None,
-            )
+            audit_log.LOGGED_CHANGES.set_fields(index, change.id, owner=former_owner)
     return RevokedWatches(tuple(paused), tuple(recipients), feeds)

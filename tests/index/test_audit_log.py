@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.index.audit_log import get_change, load_changes, log_change
+from aggregator.index.audit_log import LOGGED_CHANGES, load_changes, log_change
 
 NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 
@@ -23,7 +23,7 @@ def test_the_newest_change_comes_first(store: Index) -> None:
     later = log_change(store, NOW + timedelta(seconds=1), "ana", "watch", "Paused a watch")
     earlier = log_change(store, NOW, "ben", "watch", "Added a watch", details={"watch": "clients"})
     assert load_changes(store) == [later, earlier]
-    assert get_change(store, earlier.id) == earlier
+    assert LOGGED_CHANGES.get(store, earlier.id) == earlier
 
 
 @pytest.mark.parametrize(("viewer", "count"), [("ana", 1), ("ben", 0), ("", 0), (None, 1)])

@@ -154,7 +154,7 @@ def test_a_run_that_is_killed_before_any_write_is_undone_with_its_id(corrector, 
         assert not list_corrected(index)
         assert not find_decided_stories(index, change.id)
     assert counts == {0, 2, 4}
-    assert not audit_log.get_change(index, change.id).text.startswith("Unfinished")
+    assert not audit_log.LOGGED_CHANGES.get(index, change.id).text.startswith("Unfinished")
 
 
 @pytest.mark.slow

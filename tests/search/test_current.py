@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from aggregator.clusters.threads.records import record_merge
+from aggregator.clusters.threads.records import MERGES
 from aggregator.index import Index, Search, open_index
 from aggregator.index.query.nodes import Between, Exact
 from aggregator.model import Story
@@ -115,7 +115,7 @@ def test_the_id_of_a_merged_thread_finds_its_stories(tmp_path: Path) -> None:
             [make_zora_story("suit", "Zora Quill is sued", 58, thread="trial"), make_zora_story("hat", "A hat", 60)]
         )
         index.refresh()
-        record_merge(index, "rumour", "trial")
+        MERGES.put(index, "rumour", "trial")
         assert result_ids(make_finder(index, NOW)("thread:rumour")) == ["suit"]
         assert result_ids(make_finder(index, NOW)("-thread:rumour")) == ["hat"]
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from aggregator.clusters.threads.records import record_merge
+from aggregator.clusters.threads.records import MERGES
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index
 from aggregator.model import Absence, Notice, Story
@@ -180,7 +180,7 @@ def test_a_watch_follows_its_thread_and_its_event_through_a_merge(subscriber: Su
     subscriber.index.put([first, second])
     subscriber.watch("thread", query="thread:ferry")
     subscriber.watch("event", query=f"cluster:{second.id}")
-    record_merge(subscriber.index, "ferry", into="harbour")
+    MERGES.put(subscriber.index, "ferry", "harbour")
     store_as_event(
         subscriber.index, first, second, with_evidence(make_outlet_story("dock"), "denial", "She denied it.")
     )

@@ -13,7 +13,7 @@ from typing import Any
 from aggregator.clusters.dedupe.assignments import Assignment, AssignmentStore, ClusteredStory
 from aggregator.clusters.dedupe.window_log import clear_changes, record_change
 from aggregator.clusters.threads.grouper import SPAN_DAYS, ThreadChanges, ThreadGrouper
-from aggregator.clusters.threads.records import read_pins, record_merge
+from aggregator.clusters.threads.records import MERGES, read_pins
 from aggregator.clusters.threads.similarity import ThreadStory
 from aggregator.utils.store.entries import KeyValueStore, update_entry
 
@@ -61,7 +61,7 @@ class ThreadWriter:
     def finish_merges(self) -> None:
         """Move the older stories of merged threads, which the grouper has not loaded."""
         for ended, into in self._progress.get("merges", {}).items():
-            record_merge(self._store, ended, into)
+            MERGES.put(self._store, ended, into)
             if ids := self._assignments.stories_in_thread(ended):
                 record_change(self._store, ids)
                 self._assignments.save((), {}, dict.fromkeys(ids, into))

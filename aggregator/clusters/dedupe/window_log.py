@@ -8,12 +8,14 @@ from collections.abc import Iterable
 from secrets import token_hex
 
 from aggregator.utils.printable import replace_surrogates
-from aggregator.utils.store.entries import MAX_VALUE_BYTES, KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import MAX_VALUE_BYTES, KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 KIND = "desk"  # both the kind and the key of the log's entry in the key-value store
 MAX_BYTES = MAX_VALUE_BYTES - 100  # about 1,500 ids
 
 Changes = dict[str, list[str]]  # the ids of stories by token, oldest first
+WINDOW_LOG = EntryTable[Changes](KIND, dict, dict)
 
 
 def record_change(store: KeyValueStore, ids: Iterable[str]) -> Changes:
@@ -25,15 +27,15 @@ def record_change(store: KeyValueStore, ids: Iterable[str]) -> Changes:
     story_ids = sorted(map(replace_surrogates, ids))
     changes: Changes = {}
 
-    def append(entry: StoreEntry | None) -> Changes | None:
+    def append(stored: Changes) -> Changes | None:
         nonlocal changes
-        if not entry or not entry.value:
+        if not stored:
             return None
-        changes = {**entry.value, token: story_ids}
+        changes = {**stored, token: story_ids}
         # If this change alone is too big, its token is enough. No file reads the ids of the log's oldest change.
         return _newest_that_fit(changes) or {token: []}
 
-    update_entry(store, KIND, KIND, append)
+    WINDOW_LOG.update(store, KIND, append)
     return changes
 
 
@@ -51,16 +53,9 @@ def _newest_that_fit(changes: Changes) -> Changes:
 
 def read_changes(store: KeyValueStore) -> Changes:
     """Return the log. If there is none, start one with an empty change."""
-
-    def start_if_missing(entry: StoreEntry | None) -> Changes | None:
-        if entry and entry.value:
-            return None
-        return {token_hex(6): []}
-
-    entry = update_entry(store, KIND, KIND, start_if_missing)
-    return dict(entry.value) if entry else {}
+    return WINDOW_LOG.update(store, KIND, lambda stored: None if stored else {token_hex(6): []}, {}) or {}
 
 
 def clear_changes(store: KeyValueStore) -> None:
     """Empty the log, which makes every window file invalid."""
-    update_entry(store, KIND, KIND, lambda entry: {} if entry and entry.value else None)
+    WINDOW_LOG.update(store, KIND, lambda stored: {} if stored else None)

@@ -2,12 +2,12 @@
 
 import pytest
 
-from aggregator.clusters.threads.records import current_thread_id, forget_merge, read_pins, record_merge, record_pin
+from aggregator.clusters.threads.records import MERGES, PINS, current_thread_id, forget_merge, read_pins
 
 
 def test_merges_are_followed_to_the_last_thread(index):
-    record_merge(index, "first", into="second")
-    record_merge(index, "second", into="third")
+    MERGES.put(index, "first", "second")
+    MERGES.put(index, "second", "third")
     assert current_thread_id(index, "first") == "third"
 
 
@@ -17,7 +17,7 @@ def test_an_invalid_thread_id_is_returned_unchanged(index, thread):
 
 
 def test_a_merge_is_forgotten_only_if_its_target_matches(index):
-    record_merge(index, "small", into="large")
+    MERGES.put(index, "small", "large")
     forget_merge(index, "small", into="another")
     assert current_thread_id(index, "small") == "large"
     for _ in range(2):
@@ -26,7 +26,7 @@ def test_a_merge_is_forgotten_only_if_its_target_matches(index):
 
 
 def test_a_pin_follows_the_merge_of_its_thread(index):
-    record_pin(index, "placed", "small")
-    record_pin(index, "taken-out", None)
-    record_merge(index, "small", into="large")
+    PINS.put(index, "placed", "small")
+    PINS.put(index, "taken-out", None)
+    MERGES.put(index, "small", "large")
     assert read_pins(index) == {"placed": "large", "taken-out": None}
