@@ -12,11 +12,9 @@ from pathlib import Path
 import psutil
 
 from aggregator.crawl.schedule.job import CRAWL
-from aggregator.crawl.schedule.timing.history import KIND, JobHistory, JobRecord
+from aggregator.crawl.schedule.timing.history import JOB_RECORDS, JobHistory, JobRecord
 from aggregator.crawl.schedule.timing.plan import RELOAD_S
 from aggregator.index import Index
-from aggregator.serialization import to_dict
-from aggregator.utils.store.entries import update_entry
 from benchmarks.crawl_setup import ROOT
 from benchmarks.resources import measure_command
 
@@ -74,10 +72,7 @@ class MeasuredScheduler:
         records, now = JobHistory(self._index).all(), datetime.now(UTC)
         for job in self.jobs:
             at = now - timedelta(days=2) if job in due else now
-            self._store(job, replace(records.get(job) or JobRecord(at, at, "", 0), began=at, ended=at))
-
-    def _store(self, job: str, record: JobRecord) -> None:
-        update_entry(self._index, KIND, job, lambda _: to_dict(record))
+            JOB_RECORDS.put(self._index, job, replace(records.get(job) or JobRecord(at, at, "", 0), began=at, ended=at))
 
     def _has_run(self, job: str, since: datetime) -> bool:
         record = JobHistory(self._index).get(job)

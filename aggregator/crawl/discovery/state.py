@@ -17,7 +17,6 @@ from aggregator.index.takedowns import normalise_url
 from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.store.entries import update_entry
 
-KIND = DISCOVERY_KIND
 SEARCH_AFTER = timedelta(days=1)  # of failing sources, and the minimum time between two searches for others
 MAX_SEEN_ITEMS = 2000  # of all feeds of a site; an entry has room for twice as many
 PAUSE_GROWTH = 1.25  # factor for each poll that missed nothing
@@ -76,7 +75,7 @@ class DiscoveryState:
     def load(cls, index: Index, site: str, sources: Iterable[Source]) -> Self:
         """The state of a site whose spec has these sources. Raises IndexUnavailable."""
         spec_hash = _short_hash(" ".join(source.url for source in sources))
-        entry = index.get_entry(KIND, site)
+        entry = index.get_entry(DISCOVERY_KIND, site)
         stored = from_dict(cls, entry.value) if entry else None
         if stored is None:
             return cls(spec_hash)
@@ -92,7 +91,7 @@ class DiscoveryState:
 
     def save(self, index: Index, site: str) -> None:
         """Raises IndexUnavailable."""
-        update_entry(index, KIND, site, lambda _: to_dict(self))
+        update_entry(index, DISCOVERY_KIND, site, lambda _: to_dict(self))
 
     def without_future_times(self, now: datetime) -> Self:
         """Forget the times of the last poll if the clock was ahead then."""

@@ -10,10 +10,10 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from aggregator.config import Config
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
 from aggregator.utils.store.holder import LeaseHolder
 from aggregator.utils.store.lease import SCHEDULER_KIND
+from aggregator.utils.store.table import EntryTable
 
 KEY = "state"
 START_MARGIN = timedelta(minutes=5)  # on top of CRAWL_LIMIT_S, for which a due job may wait for a free slot
@@ -73,6 +73,9 @@ class SchedulerState:
         return limit if self.process else max(limit, CRON_PATIENCE)
 
 
+SCHEDULER_STATE = EntryTable.of_dataclass(SCHEDULER_KIND, SchedulerState)
+
+
 def overdue_limit(config: Config) -> timedelta:
     """Return how long a due job may have to wait although all is well."""
     return timedelta(seconds=config.crawl_limit_s) + START_MARGIN
@@ -80,19 +83,19 @@ def overdue_limit(config: Config) -> timedelta:
 
 def load_state(store: KeyValueStore) -> SchedulerState | None:
     """Return None if no work is scheduled. Raises IndexUnavailable."""
-    return _parse(store.get_entry(SCHEDULER_KIND, KEY))
+    return SCHEDULER_STATE.get(store, KEY)
 
 
 def save_state(store: KeyValueStore, state: SchedulerState) -> None:
     """Store the scheduler's state in place of the previous one. Raises IndexUnavailable."""
-    update_entry(store, SCHEDULER_KIND, KEY, lambda _: to_dict(state))
+    SCHEDULER_STATE.put(store, KEY, state)
 
 
 def delete_state(store: KeyValueStore, process: LeaseHolder) -> None:
     """Record that a scheduler was stopped on purpose. Another that still runs writes the entry again."""
     entry = store.get_entry(SCHEDULER_KIND, KEY)
-    state = _parse(entry)
-    if entry and state and state.process and (state.process == process or state.process.has_ended):
+    writer = SCHEDULER_STATE.decode(entry.value).process if entry else None
+    if entry and writer and (writer == process or writer.has_ended):
         store.delete_entry(SCHEDULER_KIND, KEY, entry.version)
 
 
@@ -119,15 +122,8 @@ def find_dead_scheduler(state: SchedulerState, config: Config, now: datetime) ->
 def record_dead_scheduler(store: KeyValueStore, config: Config, now: datetime) -> None:
     """Store the stall if the scheduler has died, so that all processes report the same. Raises IndexUnavailable."""
 
-    def add_stall(entry: StoreEntry | None) -> Mapping[str, object] | None:
-        state = _parse(entry)
-        stall = find_dead_scheduler(state, config, now) if state else None
-        if state is None or stall is None or stall == state.stall:
-            return None
-        return to_dict(replace(state, stall=stall))
+    def add_stall(state: SchedulerState) -> SchedulerState | None:
+        stall = find_dead_scheduler(state, config, now)
+        return None if stall in (None, state.stall) else replace(state, stall=stall)
 
-    update_entry(store, SCHEDULER_KIND, KEY, add_stall)
-
-
-def _parse(entry: StoreEntry | None) -> SchedulerState | None:
-    return from_dict(SchedulerState, entry.value) if entry else None
+    SCHEDULER_STATE.update(store, KEY, add_stall)

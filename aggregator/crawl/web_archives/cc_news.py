@@ -14,12 +14,15 @@ from aggregator.errors import BadInput
 from aggregator.fetch.download import FileDownload, RetryPolicy
 from aggregator.fetch.transfer.decompress import inflate
 from aggregator.utils.days import days_between
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 SERVER = "https://data.commoncrawl.org"
 FIRST_MONTH = "2016-08"
 MAX_LIST_BYTES = 1 << 20  # a month has about 600 files
-KIND = "cc-news"  # the kind of the entries in the key-value store that record the progress
+# The progress of a month: "last_file" was imported with all earlier files, and "files" names the other imported ones.
+PROGRESS = EntryTable[dict[str, Any]]("cc-news", lambda stored: {**_NO_PROGRESS, **stored}, dict)
+_NO_PROGRESS: dict[str, Any] = {"last_file": "", "files": []}
 # Common Crawl answers "503 Slow Down" for hours when it is busy. With the default DOWNLOAD_DELAY, this waits a day.
 RETRIES = RetryPolicy(max_attempts=150, max_pause_s=600.0, is_host_known=True)
 _MONTH = re.compile(r"\d{4}-(?:0[1-9]|1[0-2])")
@@ -57,7 +60,7 @@ class CcNewsMonth:
 
     def remaining(self, store: KeyValueStore, urls: Sequence[str]) -> list[str]:
         """Return those of the URLs whose files have not been imported."""
-        progress = _read_progress(store.get_entry(KIND, self._key))
+        progress = PROGRESS.get(store, self._key) or _NO_PROGRESS
         imported = set(progress["files"])
         # The names of the files sort by the time of their crawl.
         later_urls = [url for url in urls if _file_name(url) > progress["last_file"]]
@@ -76,13 +79,10 @@ class CcNewsMonth:
     def mark_file_imported(self, store: KeyValueStore, url: str) -> None:
         """Record that this one file need not be read again."""
 
-        def add_file(entry: StoreEntry | None) -> dict[str, Any]:
-            progress = _read_progress(entry)
-            files = {*progress["files"], _file_name(url)}
-            progress["files"] = sorted(files)
-            return progress
+        def add_file(progress: dict[str, Any]) -> dict[str, Any]:
+            return {**progress, "files": sorted({*progress["files"], _file_name(url)})}
 
-        update_entry(store, KIND, self._key, add_file)
+        PROGRESS.update(store, self._key, add_file, _NO_PROGRESS)
 
 
 class CcNewsPeriod:
@@ -148,18 +148,6 @@ def _parse_days(text: str) -> tuple[date, date]:
     first = date.fromisoformat(f"{text}-01")
     _, days_in_month = monthrange(first.year, first.month)
     return first, first.replace(day=days_in_month)
-
-
-def _read_progress(entry: StoreEntry | None) -> dict[str, Any]:
-    """Return the progress of a month, as a new dictionary with two keys.
-
-    last_file: the name of a file that has been imported together with all earlier ones, or "".
-    files: the names of the other imported files.
-    """
-    progress: dict[str, Any] = {"last_file": "", "files": []}
-    if entry:
-        progress.update(entry.value)
-    return progress
 
 
 def _file_name(url: str) -> str:

@@ -10,19 +10,16 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from pathlib import Path
 from threading import Lock
-from typing import Any, Self
+from typing import Self
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.pipeline.archive import quarantine, runs
 from aggregator.pipeline.stats.counts import COUNTS, REASONS, CrawlCounts
 from aggregator.pipeline.stats.site_status import SiteState, SiteStatus, site_state
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import StoreEntry, read_entries, update_entry
+from aggregator.utils.store.table import EntryTable
 
 log = logging.getLogger(__name__)
-KIND = "account"  # of the entries in the key-value store, one for each site
-TIMINGS_KIND, TIMINGS_KEY = "line", "all"  # the single entry with the timings
 RECENT_CRAWLS = 12  # crawls of a site that are stored individually
 MAX_REASONS = 40  # distinct reasons for one site and field; further ones are counted as OTHER
 OTHER = "other"
@@ -116,6 +113,10 @@ class PipelineTimings:
         return PipelineTimings(_add_stats(self.stages, other.stages), _add_stats(self.index, other.index))
 
 
+CRAWL_HISTORIES = EntryTable.of_dataclass("account", CrawlHistory)  # by site
+TIMINGS, TIMINGS_KEY = EntryTable.of_dataclass("line", PipelineTimings), "all"
+
+
 class TimingRecorder:
     """Collects the timings of a running crawl. Thread-safe."""
 
@@ -141,12 +142,12 @@ class TimingRecorder:
 
 def load_histories(index: Index, among: Iterable[str] | None = None) -> tuple[CrawlHistory, ...]:
     """The histories of all sites, or only of those in *among*, sorted by site. Raises IndexUnavailable."""
-    return tuple(from_dict(CrawlHistory, entry.value) for entry in read_entries(index, KIND, among))
+    return tuple(CRAWL_HISTORIES.read(index, among).values())
 
 
 def load_timings(index: Index) -> PipelineTimings:
     """The timings of all crawls together. Raises IndexUnavailable."""
-    return _parse_timings(index.get_entry(TIMINGS_KIND, TIMINGS_KEY))
+    return TIMINGS.get(index, TIMINGS_KEY) or PipelineTimings()
 
 
 def record_run(index: Index, counts_by_site: Mapping[str, CrawlCounts], timings: PipelineTimings, at: datetime) -> None:
@@ -164,14 +165,13 @@ def record_crawl(index: Index, site: str, counts: CrawlCounts, at: datetime) -> 
     """Add a crawl to the history of its site. Raises IndexUnavailable."""
     crawl = CrawlSummary.from_counts(counts, at)
 
-    def update(entry: StoreEntry | None) -> dict[str, Any]:
-        history = from_dict(CrawlHistory, entry.value) if entry else CrawlHistory(site, 0, CrawlSummary(at), ())
+    def add_crawl(history: CrawlHistory) -> CrawlHistory:
         if state := site_state(counts, history.state):
             history = replace(history, reason=state.reason, is_in_quarantine=state.is_in_quarantine)
-            return to_dict(history.including(crawl, state.status))
-        return to_dict(history.including(crawl))
+            return history.including(crawl, state.status)
+        return history.including(crawl)
 
-    update_entry(index, KIND, site, update)
+    CRAWL_HISTORIES.update(index, site, add_crawl, CrawlHistory(site, 0, CrawlSummary(at), ()))
 
 
 def record_replay(index: Index, counts_by_site: Mapping[str, CrawlCounts], at: datetime) -> None:
@@ -211,24 +211,19 @@ def end_empty_quarantines(index: Index, archive_dir: Path, at: datetime, sites: 
 
 
 def _end_quarantine(index: Index, site: str, at: datetime) -> None:
-    def update(entry: StoreEntry | None) -> dict[str, Any] | None:
-        history = from_dict(CrawlHistory, entry.value) if entry else None
-        if history is None or history.state is None or not history.state.is_in_quarantine:
+    def end(history: CrawlHistory) -> CrawlHistory | None:
+        if history.state is None or not history.state.is_in_quarantine:
             return None
         if history.standing == "quarantined":
             history = replace(history, standing="works", since=at, reason="")
-        return to_dict(replace(history, is_in_quarantine=False))
+        return replace(history, is_in_quarantine=False)
 
-    update_entry(index, KIND, site, update)
+    CRAWL_HISTORIES.update(index, site, end)
 
 
 def record_timings(index: Index, timings: PipelineTimings) -> None:
     """Add to the stored timings. Raises IndexUnavailable."""
-    update_entry(index, TIMINGS_KIND, TIMINGS_KEY, lambda entry: to_dict(_parse_timings(entry).plus(timings)))
-
-
-def _parse_timings(entry: StoreEntry | None) -> PipelineTimings:
-    return from_dict(PipelineTimings, entry.value) if entry else PipelineTimings()
+    TIMINGS.update(index, TIMINGS_KEY, lambda stored: stored.plus(timings), PipelineTimings())
 
 
 def _add_stats(left: Mapping[str, CallStats], right: Mapping[str, CallStats]) -> dict[str, CallStats]:

@@ -7,7 +7,7 @@ from contextlib import closing
 import pytest
 
 from aggregator.config import Config
-from aggregator.crawl.web_archives.cc_news import KIND, MAX_LIST_BYTES, CcNewsMonth, CcNewsPeriod
+from aggregator.crawl.web_archives.cc_news import MAX_LIST_BYTES, PROGRESS, CcNewsMonth, CcNewsPeriod
 from aggregator.errors import BadInput
 from aggregator.fetch.download import MAX_ATTEMPTS
 from aggregator.fetch.failures import TooLarge
@@ -56,7 +56,7 @@ def test_a_longer_period_skips_files_that_are_already_imported(config: Config, m
     month = CcNewsMonth(config, "2026-11", (), mirror_url)
     first, _, last = month.list_files()
     progress = {"last_file": first.rpartition("/")[2]}  # as earlier releases stored it
-    store.put_entry(KIND, month._key, progress, None)
+    store.put_entry(PROGRESS.kind, month._key, progress, None)
     month.mark_file_imported(store, last)
     assert list_remaining_days(config, mirror_url, store, "2026-11..2026-12") == ["1202", "1201", "1129"]
 
