@@ -8,7 +8,7 @@ from uuid import uuid4
 from aggregator.channels import Channel, parse_channel
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.delivery import DigestOutcome, send_digest
-from aggregator.digest.editing.edits import KIND, DigestEdits, current_events, load_edits, update_edits
+from aggregator.digest.editing.edits import DRAFTS, DigestEdits, current_events, load_edits, update_edits
 from aggregator.digest.receivers import list_missed_days
 from aggregator.digest.sending.outbox import Outbox
 from aggregator.digest.sending.recipients import find_recipient, set_first_day
@@ -57,7 +57,7 @@ def list_clips(digests: DigestService) -> tuple[str, ...]:
     today = digests.clock.day("today")
     keys = [day.isoformat() for day in (today - ONE_DAY, today, today + ONE_DAY)]
     # Every page of an editor asks this, and finding the next digest takes several requests.
-    if not any(entry.value.get("added") for entry in digests.index.get_entries(KIND, keys).values()):
+    if not any(entry.value.get("added") for entry in digests.index.get_entries(DRAFTS.kind, keys).values()):
         return ()
     edits = load_edits(digests.index, open_days(digests)[0]) or DigestEdits()
     return tuple(event for event in edits.added if event not in edits.dropped)

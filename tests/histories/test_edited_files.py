@@ -6,8 +6,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import file_name
-from aggregator.digest.editing.edits import KIND as DRAFT_KIND
-from aggregator.digest.editing.edits import update_edits
+from aggregator.digest.editing.edits import DRAFTS, update_edits
 from aggregator.digest.files.sources import SOURCES_FOLDER
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.errors import BadInput
@@ -140,5 +139,5 @@ def test_a_takedown_deletes_the_editors_note_on_its_story_and_no_other(service):
     for story in (FERRY, KITCHEN):
         update_edits(service.index, NOON.date(), lambda edits, id=story.id: edits.with_note(id, "We hear the same."))
     forget(service, KITCHEN)
-    (draft,) = service.index.list_entries(DRAFT_KIND)
+    (draft,) = service.index.list_entries(DRAFTS.kind)
     assert list(draft.value["notes"]) == [FERRY.id]

@@ -7,17 +7,15 @@ So no regrouping moves or loses it. Earlier releases stored the ids of events, w
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
-from typing import Any, Self
+from typing import Self
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
-from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.printable import sanitize
-from aggregator.utils.store.entries import StoreEntry, update_entry
+from aggregator.utils.store.table import EntryTable
 
-KIND = "draft"  # of the entries in the key-value store, one for each edited day
 MAX_NOTE_CHARS = 500
 MAX_KEPT_EVENTS = 30
 RETENTION = timedelta(days=400)
@@ -119,21 +117,24 @@ class DigestEdits:
         return replace(self, intro=_clean_note(text))
 
 
+DRAFTS = EntryTable.of_dataclass("draft", DigestEdits)  # by ISO date, for each edited day
+
+
 def load_edits(index: Index, day: date) -> DigestEdits | None:
     """Return the edits of a day's digest, or None if nobody has edited it."""
-    entry = index.get_entry(KIND, day.isoformat())
-    return _StoredEdits.read(index, entry).group_by_event().without_pinned_drops() if entry else None
+    edits = DRAFTS.get(index, day.isoformat())
+    return _StoredEdits.read(index, edits).group_by_event().without_pinned_drops() if edits else None
 
 
 def list_dropped_stories(index: Index, day: date) -> tuple[str, ...]:
     """Return the ids of the stories whose headlines the editors saw when they dropped events from a day's digest."""
-    entry = index.get_entry(KIND, day.isoformat())
-    return from_dict(DigestEdits, entry.value).dropped if entry else ()
+    edits = DRAFTS.get(index, day.isoformat())
+    return edits.dropped if edits else ()
 
 
 def list_added_stories(index: Index) -> set[str]:
     """Return the ids of the stories whose events editors have added to the digest of any day."""
-    return {*from_dict(DigestEdits, entry.value).added for entry in index.list_entries(KIND)}
+    return {*edits.added for edits in DRAFTS.read(index).values()}
 
 
 def update_edits(
@@ -147,17 +148,18 @@ def update_edits(
     """
     events = current_events(index, seen_ids) if seen_ids else {}
     seen = {events[id]: id for id in seen_ids if id in events}
+    new_draft = DigestEdits()
 
-    def edit_entry(entry: StoreEntry | None) -> dict[str, Any]:
-        if entry is None:
+    def edit_draft(draft: DigestEdits) -> DigestEdits:
+        if draft is new_draft:
             _delete_before(index, day - RETENTION)
-        stored = _StoredEdits.read(index, entry)
+        stored = _StoredEdits.read(index, draft)
         edits = change(stored.group_by_event())
         if len(edits.edited_events) > MAX_KEPT_EVENTS:
             raise BadInput(f"a digest can have {MAX_KEPT_EVENTS} pinned, added or edited items; drop one first")
-        return to_dict(stored.change_to(edits, seen))
+        return stored.change_to(edits, seen)
 
-    update_entry(index, KIND, day.isoformat(), edit_entry)
+    DRAFTS.update(index, day.isoformat(), edit_draft, new_draft)
 
 
 def detach_edits(index: Index, story_ids: Set[str]) -> None:
@@ -166,16 +168,13 @@ def detach_edits(index: Index, story_ids: Set[str]) -> None:
     Their notes are deleted, because those may repeat what they said. Other changes pass to a story of the same event.
     """
 
-    def detach(entry: StoreEntry | None) -> dict[str, Any] | None:
-        if entry is None:
-            return None
-        edits = from_dict(DigestEdits, entry.value)
+    def detach(edits: DigestEdits) -> DigestEdits:
         heirs = _find_heirs(index, story_ids & _list_keys(edits), story_ids)
 
         def pass_on(ids: Iterable[str]) -> tuple[str, ...]:
             return tuple(dict.fromkeys(heirs.get(id, id) for id in ids))
 
-        detached = DigestEdits(
+        return DigestEdits(
             pinned=pass_on(edits.pinned),
             added=pass_on(edits.added),
             dropped=pass_on(edits.dropped),
@@ -184,11 +183,10 @@ def detach_edits(index: Index, story_ids: Set[str]) -> None:
             notes={id: note for id, note in edits.notes.items() if id not in story_ids},
             intro=edits.intro,
         )
-        return to_dict(detached)
 
-    for entry in index.list_entries(KIND):
-        if not story_ids.isdisjoint(_list_keys(from_dict(DigestEdits, entry.value))):
-            update_entry(index, KIND, entry.key, detach)
+    for entry in index.list_entries(DRAFTS.kind):
+        if not story_ids.isdisjoint(_list_keys(DRAFTS.decode(entry.value))):
+            DRAFTS.update(index, entry.key, detach)
 
 
 def current_events(index: Index, ids: Iterable[str]) -> dict[str, str]:
@@ -208,8 +206,7 @@ class _StoredEdits:
     stories: Mapping[str, Story]
 
     @classmethod
-    def read(cls, index: Index, entry: StoreEntry | None) -> Self:
-        edits = from_dict(DigestEdits, entry.value) if entry else DigestEdits()
+    def read(cls, index: Index, edits: DigestEdits) -> Self:
         ids = sorted(_list_keys(edits).union(edits.headlines.values()))
         return cls(edits, {id: story for id, story in zip(ids, index.get(ids), strict=True) if story})
 
@@ -301,9 +298,9 @@ def _find_heirs(index: Index, ids: Iterable[str], leaving_ids: Set[str]) -> dict
 
 
 def _delete_before(index: Index, day: date) -> None:
-    for entry in index.list_entries(KIND):
+    for entry in index.list_entries(DRAFTS.kind):
         if entry.key < day.isoformat():
-            index.delete_entry(KIND, entry.key, entry.version)
+            index.delete_entry(DRAFTS.kind, entry.key, entry.version)
 
 
 def _clean_note(text: str) -> str:

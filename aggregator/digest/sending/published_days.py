@@ -61,7 +61,7 @@ class PublishedDays:
         if entry:
             return set(entry.value["days"])
         # Only the days that have edits or may still get some need a record.
-        days = {date.fromisoformat(draft.key) for draft in self.index.list_entries(edits.KIND)}
+        days = {date.fromisoformat(draft.key) for draft in self.index.list_entries(edits.DRAFTS.kind)}
         days |= {self.clock.day("yesterday"), self.clock.day("today")}
         return {day.isoformat() for day in days if self._went_out_before_upgrade(day)}
 

@@ -3,16 +3,16 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any
 
 from aggregator.channels import Channel, parse_channel
 from aggregator.channels.address import unique_channels
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, BadSetting
 from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
-ENTRY = ("digest_recipients", "general")  # the kind and key in the key-value store
+KEY = "general"  # of the only entry
 MAX_RECIPIENTS = 200
 
 
@@ -36,6 +36,13 @@ class DigestRecipient:
         return self.channel.is_same_mailbox(channel)
 
 
+RECIPIENTS = EntryTable[list[DigestRecipient]](
+    "digest_recipients",
+    decode=lambda stored: [from_dict(DigestRecipient, fields) for fields in stored["recipients"]],
+    encode=lambda recipients: {"recipients": [to_dict(recipient) for recipient in recipients]},
+)
+
+
 def digest_channels(config: Config) -> tuple[Channel, ...]:
     """Return the channels in DIGEST_TO. Raises BadSetting."""
     try:
@@ -49,7 +56,7 @@ def digest_channels(config: Config) -> tuple[Channel, ...]:
 
 def load_recipients(store: KeyValueStore) -> list[DigestRecipient]:
     """Return the recipients in the order in which they were added."""
-    return _parse(store.get_entry(*ENTRY))
+    return RECIPIENTS.get(store, KEY) or []
 
 
 def find_recipient(store: KeyValueStore, channel: Channel) -> DigestRecipient | None:
@@ -103,14 +110,5 @@ def due_recipients(store: KeyValueStore, configured: Sequence[Channel], day: dat
     return due
 
 
-def _parse(entry: StoreEntry | None) -> list[DigestRecipient]:
-    return [from_dict(DigestRecipient, fields) for fields in entry.value["recipients"]] if entry else []
-
-
 def _update(store: KeyValueStore, change: Callable[[list[DigestRecipient]], list[DigestRecipient]]) -> None:
-    def edit(entry: StoreEntry | None) -> dict[str, Any] | None:
-        before = _parse(entry)
-        after = change(before)
-        return None if after == before else {"recipients": [to_dict(recipient) for recipient in after]}
-
-    update_entry(store, *ENTRY, edit)
+    RECIPIENTS.update(store, KEY, lambda before: None if (after := change(before)) == before else after, [])

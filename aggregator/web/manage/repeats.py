@@ -2,13 +2,14 @@
 
 import secrets
 from hashlib import blake2b
-from typing import Any
 
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 from aggregator.web.manage.mail_limits import DAILY_LIMIT, KIND
 from aggregator.web.requests.forms import SubmittedForm
 
 REPEATED_TEST = "This test was requested already, so it was not repeated. Choose “Send a test” for another one."
+REQUESTED_TESTS = EntryTable[list[str]].of_field(KIND, "submissions")
 
 
 def new_form_id() -> str:
@@ -27,21 +28,16 @@ def claim_test(store: KeyValueStore, key_name: str, submission: str) -> bool:
     """Record that a key asks for a test message. Return False if it has done so with this submission before."""
     is_new = False
 
-    def add(entry: StoreEntry | None) -> dict[str, Any] | None:
+    def add(earlier: list[str]) -> list[str] | None:
         nonlocal is_new
-        earlier = entry.value["submissions"] if entry else []
         is_new = submission not in earlier
-        return {"submissions": [*earlier, submission][-DAILY_LIMIT:]} if is_new else None
+        return [*earlier, submission][-DAILY_LIMIT:] if is_new else None
 
-    update_entry(store, KIND, f"{key_name} requested tests", add)
+    REQUESTED_TESTS.update(store, f"{key_name} requested tests", add, [])
     return is_new
 
 
 def release_test(store: KeyValueStore, key_name: str, submission: str) -> None:
     """Let a submission that has sent no test be tried again."""
-
-    def remove(entry: StoreEntry | None) -> dict[str, Any]:
-        earlier = entry.value["submissions"] if entry else []
-        return {"submissions": [other for other in earlier if other != submission]}
-
-    update_entry(store, KIND, f"{key_name} requested tests", remove)
+    key = f"{key_name} requested tests"
+    REQUESTED_TESTS.update(store, key, lambda earlier: [other for other in earlier if other != submission], [])

@@ -3,7 +3,7 @@
 from hashlib import blake2b
 
 from aggregator.index import Index
-from aggregator.utils.store.entries import READER_KIND
+from aggregator.utils.store.entries import READER_KIND, remove_entry
 
 
 def entry_key(token: str) -> str:
@@ -18,5 +18,4 @@ def key_token(key_name: str) -> str:
 
 def delete_key_lists(index: Index, key_name: str) -> None:
     """Delete the lists of the key with this name, if it has any."""
-    while entry := index.get_entry(READER_KIND, entry_key(key_token(key_name))):
-        index.delete_entry(READER_KIND, entry.key, entry.version)
+    remove_entry(index, READER_KIND, entry_key(key_token(key_name)))
