@@ -13,9 +13,11 @@ from uuid import uuid4
 from aggregator.channels.address import parse_channel
 from aggregator.errors import AggregatorError
 from aggregator.index import Index, StoreEntry
-from aggregator.serialization import from_dict, to_dict
+from aggregator.serialization import to_dict
+from aggregator.utils.store.entries import ALERT_KIND
+from aggregator.utils.store.table import EntryTable
 from aggregator.watch.bulletin import AlertHistory, OutgoingBulletin
-from aggregator.watch.store import ALERT_KIND, MAX_ATTEMPTS, WATCH_KIND, list_watches
+from aggregator.watch.store import WATCH_KIND, list_watches
 
 CLAIM_TIMEOUT = timedelta(minutes=10)  # a process that has not renewed its claim for this long counts as dead
 MAX_CLAIM_AHEAD = timedelta(days=1)  # a claim that ends later than this came from a wrong clock
@@ -73,6 +75,10 @@ class WatchState:
         return replace(self, states=dict([*older, *fingerprints.items()][-MAX_FINGERPRINTS:]))
 
 
+WATCH_STATES = EntryTable.of_dataclass(ALERT_KIND, WatchState)  # by the name of the watch
+BULLETINS = EntryTable(ALERT_KIND, OutgoingBulletin.from_stored)  # by that name and the slot, as in "clients/07"
+
+
 @dataclass(frozen=True, slots=True)
 class BulletinSlot:
     """A bulletin with its deliveries, and its entry in the key-value store."""
@@ -98,7 +104,7 @@ class ClaimedWatch:
         listed: all entries of ALERT_KIND. They are not read again if nobody has had the watch since.
         """
         entry = index.get_entry(ALERT_KIND, name)
-        state = from_dict(WatchState, entry.value) if entry else WatchState()
+        state = WATCH_STATES.decode(entry.value) if entry else WatchState()
         if state.holder and state.until and now < state.until <= now + MAX_CLAIM_AHEAD:
             return None
         claimed = replace(state, holder=uuid4().hex, until=now + CLAIM_TIMEOUT)
@@ -123,16 +129,16 @@ class ClaimedWatch:
         return next((bulletin.at for bulletin in bulletins if not bulletin.corrections), None)
 
     def update_state(self, update: Callable[[WatchState], WatchState]) -> None:
-        for _ in range(MAX_ATTEMPTS):
-            entry = self.index.get_entry(ALERT_KIND, self.name)
-            if entry is None or entry.value.get("holder") != self.holder:
-                break
-            state = from_dict(WatchState, entry.value)
+        def edit(state: WatchState) -> WatchState | None:
+            if state.holder != self.holder:
+                raise self._claim_lost()
             updated = update(state)
-            if updated == state or self.index.put_entry(ALERT_KIND, self.name, to_dict(updated), entry.version):
-                self.state = updated
-                return
-        raise self._claim_lost()
+            return None if updated == state else updated
+
+        stored = WATCH_STATES.update(self.index, self.name, edit)
+        if stored is None:
+            raise self._claim_lost()
+        self.state = stored
 
     def renew(self, now: datetime) -> None:
         self.update_state(lambda state: replace(state, until=now + CLAIM_TIMEOUT))
@@ -171,8 +177,7 @@ class ClaimedWatch:
 
 def load_state(index: Index, name: str) -> WatchState:
     """For reading only."""
-    entry = index.get_entry(ALERT_KIND, name)
-    return from_dict(WatchState, entry.value) if entry else WatchState()
+    return WATCH_STATES.get(index, name) or WatchState()
 
 
 def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
@@ -182,7 +187,7 @@ def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
 
 def _parse_bulletins(listed: Sequence[StoreEntry], name: str) -> list[BulletinSlot]:
     entries = (entry for entry in listed if entry.key.startswith(f"{name}/"))
-    slots = [BulletinSlot(entry, OutgoingBulletin.from_stored(entry.value)) for entry in entries]
+    slots = [BulletinSlot(entry, BULLETINS.decode(entry.value)) for entry in entries]
     return sorted(slots, key=lambda slot: slot.outgoing.bulletin.number)
 
 
@@ -192,6 +197,6 @@ def suspended_channels(index: Index, names: Collection[str] = ()) -> Iterator[st
     for entry in index.list_entries(ALERT_KIND):
         if entry.key not in watch_names:
             continue
-        for failure in from_dict(WatchState, entry.value).health:
+        for failure in WATCH_STATES.decode(entry.value).health:
             if failure.parked:
                 yield f"{entry.key} {parse_channel(failure.channel).display_name}: {failure.error}"

@@ -15,14 +15,12 @@ from aggregator.channels.webhook import SECRET_PREFIX, new_secret
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index, StoreEntry
 from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import update_entry
+from aggregator.utils.store.entries import ALERT_KIND, remove_entry, update_entry
 from aggregator.watch.watch import Watch, normalise_channels
 
 WATCH_KIND = "watch"
-ALERT_KIND = "alert"  # keys: NAME for the state of a watch, NAME/SLOT for a bulletin, digest:NAME:… for sent digests
 TAG_WAIT_KIND = "tag-wait"  # by name, since when the digest or report of a watch waits for tags
 MAX_WATCHES = 500
-MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
 KEEP_EARLIER_QUERIES = timedelta(days=14)  # a digest reads the records of the week before its day
 MAX_EARLIER_BYTES = 40_000  # an entry holds 64 KiB
 _QUERY_FIELDS = ("query", "since", "query_changed", "timezone", "has_old_query", "unlisted_names")
@@ -141,12 +139,13 @@ def resume_watch(index: Index, name: str, now: datetime) -> Watch:
 
 def remove_watch(index: Index, name: str) -> None:
     """Also removes its state and bulletins. Whoever has unsubscribed stays unsubscribed. Raises UnknownWatch."""
-    _force_delete(index, WATCH_KIND, _get_entry(index, name))
+    if not remove_entry(index, WATCH_KIND, name):
+        raise _unknown_watch(name)
     for entry in index.list_entries(ALERT_KIND):
-        if entry.key == name or entry.key.startswith((f"{name}/", f"digest:{name}:")):
-            _force_delete(index, ALERT_KIND, entry)
-    if tag_wait := index.get_entry(TAG_WAIT_KIND, name):
-        _force_delete(index, TAG_WAIT_KIND, tag_wait)
+        is_own = entry.key == name or entry.key.startswith((f"{name}/", f"digest:{name}:"))
+        if is_own and not index.delete_entry(ALERT_KIND, entry.key, entry.version):
+            remove_entry(index, ALERT_KIND, entry.key)  # a running check has just written it
+    remove_entry(index, TAG_WAIT_KIND, name)
     delete_subscriptions(index, name)
 
 
@@ -170,17 +169,12 @@ def _get_entry(index: Index, name: str) -> StoreEntry:
 
 def _require(entry: StoreEntry | None, name: str) -> StoreEntry:
     if entry is None:
-        raise UnknownWatch(f"there is no watch {name[:80]!r}; `aggregator watch list` shows them")
+        raise _unknown_watch(name)
     return entry
 
 
-def _force_delete(index: Index, kind: str, entry: StoreEntry) -> None:
-    """Delete an entry even if another process is writing it."""
-    current: StoreEntry | None = entry
-    for _ in range(MAX_ATTEMPTS):
-        if current is None or index.delete_entry(kind, current.key, current.version):
-            return
-        current = index.get_entry(kind, entry.key)
+def _unknown_watch(name: str) -> UnknownWatch:
+    return UnknownWatch(f"there is no watch {name[:80]!r}; `aggregator watch list` shows them")
 
 
 def confirm_address(index: Index, address: str) -> MailConsent:

@@ -5,16 +5,12 @@ The suspension is stored where that of alerts is, so the same pages and commands
 
 import logging
 from datetime import datetime
-from typing import Any
 
 from aggregator.channels import Channel
 from aggregator.channels.message import NotDelivered
 from aggregator.index import Index
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import StoreEntry, update_entry
 from aggregator.watch.bulletin_delivery import MAX_ERROR_CHARS
-from aggregator.watch.state import ChannelFailure, WatchState, load_state
-from aggregator.watch.store import ALERT_KIND
+from aggregator.watch.state import WATCH_STATES, ChannelFailure, WatchState, load_state
 from aggregator.watch.watch import Watch
 
 log = logging.getLogger(__name__)
@@ -25,12 +21,7 @@ def suspend_channel(index: Index, watch: Watch, channel: Channel, error: NotDeli
     if channel.kind == "mail" or channel.text not in watch.channels:
         return
     failure = ChannelFailure(channel.text, 1, now, now, str(error)[:MAX_ERROR_CHARS], parked=now)
-
-    def add_failure(entry: StoreEntry | None) -> dict[str, Any]:
-        state = from_dict(WatchState, entry.value) if entry else WatchState()
-        return to_dict(state.with_failure(channel.text, failure))
-
-    update_entry(index, ALERT_KIND, watch.name, add_failure)
+    WATCH_STATES.update(index, watch.name, lambda state: state.with_failure(channel.text, failure), WatchState())
     log.error("channel suspended watch=%s %s: %s", watch.name, channel.display_name, error)
 
 

@@ -3,9 +3,9 @@ from datetime import timedelta
 
 import pytest
 
-from aggregator.digest.sending.log import KIND as DIGEST_LOG_KIND
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index
+from aggregator.utils.store.entries import ALERT_KIND
 from aggregator.watch import (
     Watch,
     add_watch,
@@ -17,7 +17,7 @@ from aggregator.watch import (
     signing_keys,
     update_watch,
 )
-from aggregator.watch.store import ALERT_KIND, WATCH_KIND, get_feed_secret
+from aggregator.watch.store import WATCH_KIND, get_feed_secret
 from tests.support.newsroom import NOON
 
 WATCH = Watch("harbour", "bakery", ("mail:ada@example.org", "feed"), NOON, "hourly", "22:00-07:00", "Europe/London")
@@ -112,8 +112,3 @@ def test_a_removal_that_conflicts_with_another_write_is_retried(index: Index, mo
     monkeypatch.setattr(index, "delete_entry", lambda *_: monkeypatch.undo())
     remove_watch(index, "harbour")
     assert list_watches(index) == ()
-
-
-def test_the_logs_of_digests_are_stored_with_the_state_of_watches() -> None:
-    """Removing a watch deletes both."""
-    assert DIGEST_LOG_KIND == ALERT_KIND

@@ -10,11 +10,10 @@ from uuid import uuid4
 from aggregator.channels.message import Message, NotDelivered
 from aggregator.channels.retries import RetryDecision, RetryPolicy
 from aggregator.index import Index
-from aggregator.serialization import from_dict, to_dict
 from aggregator.utils.days import days_between
+from aggregator.utils.store.entries import ALERT_KIND
+from aggregator.utils.store.table import EntryTable
 
-KIND = "alert"  # in the key-value store; the state of watches has the same, and removing a watch deletes its logs
-MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
 SENDING_TIMEOUT = timedelta(minutes=10)  # a process that has not ended its attempt after this long counts as dead
 MAX_AHEAD = timedelta(days=1)  # an attempt that is further in the future came from a wrong clock
 FIRST_BACKOFF = timedelta(minutes=15)  # it doubles with each failure
@@ -66,6 +65,13 @@ class DigestAttempts:
     def sent_days(self, now: datetime) -> set[date]:
         return {date.fromisoformat(day) for day, attempt in self.days.items() if attempt.counts_as_sent(now)}
 
+    def with_attempt(self, days: Iterable[date], attempt: DigestAttempt) -> DigestAttempts:
+        by_day = {**self.days, **{day.isoformat(): attempt for day in days}}
+        return replace(self, days=dict(sorted(by_day.items())[-MAX_DAYS:]))
+
+
+DIGEST_ATTEMPTS = EntryTable.of_dataclass(ALERT_KIND, DigestAttempts)  # removing a watch deletes its logs
+
 
 @dataclass(frozen=True)
 class DigestLog:
@@ -91,7 +97,7 @@ class DigestLog:
 
     def is_failing(self) -> bool:
         """Whether the attempt for the latest day failed."""
-        days = self._load()[0].days
+        days = self._load().days
         return bool(days) and days[max(days)].state == "failed"
 
     def was_sent(self, day: date, now: datetime) -> bool:
@@ -101,7 +107,7 @@ class DigestLog:
 
     def covers(self, day: date) -> bool:
         """Whether the channel was due digests by this day, and the log still reaches back to it."""
-        attempts, _ = self._load()
+        attempts = self._load()
         if any(other <= day.isoformat() for other in attempts.days):
             return True
         return len(attempts.days) < MAX_DAYS and attempts.first_due is not None and attempts.first_due <= day
@@ -111,7 +117,7 @@ class DigestLog:
 
         If there is none, that is the first day that was due.
         """
-        attempts, _ = self._load()
+        attempts = self._load()
         earlier = {other: attempt for key, attempt in attempts.days.items() if (other := date.fromisoformat(key)) < day}
         sent = [other for other, attempt in earlier.items() if attempt.counts_as_sent(now) and not attempt.is_alone]
         if sent:
@@ -120,14 +126,13 @@ class DigestLog:
 
     def unsent_days(self, first_day: date, day: date, now: datetime) -> tuple[date, ...]:
         """Return the days from `first_day` to the one before `day` whose digests were not sent."""
-        sent = self._load()[0].sent_days(now)
+        sent = self._load().sent_days(now)
         return tuple(other for other in days_between(first_day, day)[:-1] if other not in sent)
 
     def record_due(self, day: date) -> None:
         """Remember the first day of a new channel, so that it misses no later day even if this one is empty."""
-        attempts, version = self._load()
-        if version is None:
-            self.index.put_entry(KIND, self.key, to_dict(replace(attempts, first_due=day)), None)
+        if DIGEST_ATTEMPTS.get(self.index, self.key) is None:
+            DIGEST_ATTEMPTS.add(self.index, self.key, DigestAttempts(self.channel, first_due=day))
 
     def should_send(self, day: date, now: datetime, *, resend: bool, ignore_backoff: bool) -> bool:
         attempt = self._attempt(day)
@@ -171,19 +176,22 @@ class DigestLog:
         If an earlier attempt may have arrived, that is its id, so that the receiver can recognise the repetition.
         Otherwise a digest that is resent on purpose gets a new id, because receivers drop one that they have seen.
         """
-        if resend:
-            message_id = uuid4().hex
-        for _ in range(MAX_ATTEMPTS):
-            attempts, version = self._load()
+        new = DigestAttempt("sending", uuid4().hex if resend else message_id, now, is_alone=is_alone)
+        started: DigestAttempt | None = None
+
+        def start(attempts: DigestAttempts) -> DigestAttempts | None:
+            nonlocal started
             previous = attempts.days.get(day.isoformat())
             if previous and previous.blocks_sending(now, resend=resend, ignore_backoff=ignore_backoff):
+                started = None  # another process may have started since an earlier call
                 return None
-            attempt = DigestAttempt("sending", message_id, now, is_alone=is_alone)
+            started = new
             if previous and previous.state != "delivered":
-                attempt = replace(attempt, id=previous.id, failures=previous.failures)
-            if self._save(attempts, [day], attempt, version):
-                return attempt.id
-        return None
+                started = replace(new, id=previous.id, failures=previous.failures)
+            return attempts.with_attempt([day], started)
+
+        DIGEST_ATTEMPTS.update(self.index, self.key, start, DigestAttempts(self.channel))
+        return started.id if started else None
 
     def record_failure(self, day: date, error: NotDelivered, now: datetime) -> RetryDecision:
         """Record that an attempt has failed, and return what follows from that."""
@@ -201,37 +209,25 @@ class DigestLog:
         first_day: that of a digest for several days. Once it is delivered, all of them count as delivered.
         """
         days = days_between(first_day, day) if first_day and state == "delivered" else [day]
-        for _ in range(MAX_ATTEMPTS):
-            attempts, version = self._load()
+
+        def end(attempts: DigestAttempts) -> DigestAttempts | None:
             attempt = attempts.days.get(day.isoformat())
             if attempt is None:
-                return
+                return None
             failures = attempt.failures + 1 if state == "failed" else 0
-            ended = replace(attempt, state=state, at=now, failures=failures, retry=retry)
-            if self._save(attempts, days, ended, version):
-                return
+            return attempts.with_attempt(days, replace(attempt, state=state, at=now, failures=failures, retry=retry))
+
+        DIGEST_ATTEMPTS.update(self.index, self.key, end)
 
     def _attempt(self, day: date) -> DigestAttempt | None:
-        attempts, _ = self._load()
-        return attempts.days.get(day.isoformat())
+        return self._load().days.get(day.isoformat())
 
-    def _load(self) -> tuple[DigestAttempts, int | None]:
-        entry = self.index.get_entry(KIND, self.key)
-        if entry is None:
-            return DigestAttempts(self.channel), None
-        return from_dict(DigestAttempts, entry.value), entry.version
-
-    def _save(
-        self, attempts: DigestAttempts, days: Iterable[date], attempt: DigestAttempt, version: int | None
-    ) -> bool:
-        """Returns False if another process has changed the entry meanwhile."""
-        by_day = {**attempts.days, **{day.isoformat(): attempt for day in days}}
-        changed = replace(attempts, days=dict(sorted(by_day.items())[-MAX_DAYS:]))
-        return self.index.put_entry(KIND, self.key, to_dict(changed), version) is not None
+    def _load(self) -> DigestAttempts:
+        return DIGEST_ATTEMPTS.get(self.index, self.key) or DigestAttempts(self.channel)
 
 
 def channels_sent_since(index: Index, series: str, day: date, now: datetime) -> set[str]:
     """Return the channels that were sent the digest of a day, or a later one of the series."""
-    entries = (entry for entry in index.list_entries(KIND) if entry.key.startswith(f"digest:{series}:"))
-    logs = (from_dict(DigestAttempts, entry.value) for entry in entries)
+    entries = (entry for entry in index.list_entries(ALERT_KIND) if entry.key.startswith(f"digest:{series}:"))
+    logs = (DIGEST_ATTEMPTS.decode(entry.value) for entry in entries)
     return {log.channel for log in logs if any(sent >= day for sent in log.sent_days(now))}

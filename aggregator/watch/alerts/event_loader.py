@@ -17,13 +17,15 @@ from aggregator.model import Story
 from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.search.sourcing import Coverage, analyse_coverage
 from aggregator.serialization import from_dict
+from aggregator.utils.store.table import EntryTable
 from aggregator.watch.alerts.facts import Fact, extract_facts, news_key, short_id
 from aggregator.watch.alerts.rewrites import find_rewrite
 
 # Of a large event, only the first published and the last seen stories are analysed. All of them would take seconds.
 MAX_FIRST_STORIES, MAX_LAST_STORIES = 20, 60
 CLUSTERS_PER_QUERY = 50
-MUTED_KIND, ALL_WATCHES = "muted", "*"  # of the entries that list muted stories; the other keys are names of watches
+MUTED = EntryTable[list[str]].of_field("muted", "keys")  # by the name of a watch, the `news_key` of each muted story
+ALL_WATCHES = "*"  # instead of such a name
 SKIPPED_ENTRY = ("skipped", "news")  # kind and key
 
 
@@ -93,7 +95,7 @@ class EventLoader:
     @cached_property
     def muted(self) -> dict[str, frozenset[str]]:
         """The `news_key` of each story that is no news, by the name of a watch or for ALL_WATCHES."""
-        return {entry.key: frozenset(entry.value["keys"]) for entry in self.index.list_entries(MUTED_KIND)}
+        return {watch: frozenset(keys) for watch, keys in MUTED.read(self.index).items()}
 
     def mute(self, watch: str, stories: Iterable[Story]) -> None:
         """Add stories to `muted` for the watch with this name. That is not stored."""

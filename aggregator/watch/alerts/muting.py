@@ -8,9 +8,8 @@ from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
 from aggregator.index.query.nodes import Between, Exact, Node, all_of, any_of, wanted_values
 from aggregator.model import Story
-from aggregator.utils.store.entries import update_entry
 from aggregator.watch.alerts.detection import MAX_DELAY
-from aggregator.watch.alerts.event_loader import ALL_WATCHES, MUTED_KIND, EventLoader
+from aggregator.watch.alerts.event_loader import ALL_WATCHES, MUTED, EventLoader
 from aggregator.watch.alerts.facts import news_key
 from aggregator.watch.alerts.rewrites import news_time
 from aggregator.watch.query.parsing import WatchQueryParser
@@ -73,9 +72,7 @@ def mute_checked_stories(index: Index, now: datetime) -> None:
 def mute_stories(index: Index, stories: Iterable[Story], now: datetime, watch: str = ALL_WATCHES) -> None:
     """Keep a watch from reporting the news that these stories have now, whichever events they move into."""
     if new := [news_key(story) for story in stories if news_time(story) >= now - MAX_DELAY]:
-        update_entry(
-            index, MUTED_KIND, watch, lambda old: {"keys": [*(old.value["keys"] if old else ()), *new][-MAX_MUTED:]}
-        )
+        MUTED.update(index, watch, lambda old: [*old, *new][-MAX_MUTED:], [])
 
 
 def _parse_watches(index: Index, config: Config, now: datetime) -> Iterator[tuple[str, Node]]:

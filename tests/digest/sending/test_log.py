@@ -86,6 +86,15 @@ def test_a_write_that_conflicts_with_another_process_is_retried(log, index, monk
     assert not log.is_unfinished(TODAY)
 
 
+def test_a_process_that_loses_the_race_to_start_sends_nothing(log, index, monkeypatch):
+    def let_other_process_start(*_):
+        monkeypatch.undo()
+        start(log)
+
+    monkeypatch.setattr(index, "put_entry", let_other_process_start)
+    assert start(log) is None
+
+
 def test_a_user_can_retry_a_failed_digest_at_once():
     assert not DigestAttempt("failed", "id", NOON, failures=1).blocks_sending(NOON, resend=False, ignore_backoff=True)
 
