@@ -69,6 +69,15 @@ def test_a_new_series_begins_with_the_stories_of_the_usual_digest(open_digests, 
     assert list_sites(open_digests(1).for_folder(tmp_path), SATURDAY) == ["dock", "port"]
 
 
+def test_a_folder_for_each_day_has_the_late_stories_of_the_day_before(open_digests, subscriber, tmp_path):
+    assert list_sites(open_digests().for_folder(tmp_path / "friday"), FRIDAY) == ["pier", "quay"]
+    subscriber.index.put([DOCK, PORT])
+    assert list_sites(open_digests().for_folder(tmp_path / "proof"), FRIDAY) == ["dock", "pier", "quay"]
+    assert list_sites(open_digests(1).for_folder(tmp_path / "saturday"), SATURDAY) == ["dock", "port"]
+    assert list_sites(open_digests(1).for_folder(tmp_path / "proof"), SATURDAY) == ["port"]
+    assert list_sites(open_digests(1), SATURDAY) == ["port"]
+
+
 def test_a_folder_gets_the_stored_digest_of_a_day_that_has_expired(open_digests, subscriber, tmp_path):
     open_digests().get_digest(FRIDAY)
     subscriber.index.delete([QUAY.id])
