@@ -17,9 +17,8 @@ from aggregator.config import Config, project
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.completeness import find_incompleteness
-from aggregator.index.takedowns import load_takedowns
 from aggregator.operations import backup as backups
-from aggregator.operations.takedown.unfinished import format_finishing_command
+from aggregator.operations.takedown.unfinished import format_finishing_command, list_unfinished
 from aggregator.utils.counts import pluralize
 
 
@@ -69,8 +68,7 @@ def _list_unfinished_takedowns(index: Index) -> list[str]:
     """Return a warning for each takedown whose stories may still be in the index, the archive or a digest."""
     return [
         f"the backup may have what an unfinished takedown is to delete; run `{format_finishing_command(takedown)}`"
-        for takedown in load_takedowns(index)
-        if takedown.is_unfinished and not takedown.lifted
+        for takedown in list_unfinished(index)
     ]
 
 

@@ -16,6 +16,7 @@ from aggregator.index.completeness import RESTORE_MARK, UNFINISHED_COPY, find_in
 from aggregator.index.copying import CopySteps
 from aggregator.index.lost_stories import record_loss
 from aggregator.index.takedowns import Takedown, save_takedown
+from aggregator.index.unfinished_takedowns import save_unfinished
 from aggregator.operations.backup import create_backup, restoring
 from aggregator.operations.health.notifications import check_and_notify
 from tests.support.backends import fill_index
@@ -148,3 +149,10 @@ def test_a_backup_during_an_unfinished_takedown_is_no_success(run, index, data_d
     save_takedown(index, Takedown("https://news.example/boat", False, NOW, "ada", is_unfinished=True))
     result = run("backup", str(data_dir / "backups"))
     assert (result.returncode, "`aggregator forget https://news.example/boat --yes`" in result.stderr) == (3, True)
+
+
+def test_a_backup_knows_of_a_site_whose_takedown_an_earlier_release_left_unfinished(run, index, data_dir):
+    save_takedown(index, Takedown("quay", True, NOW, "ada"))
+    save_unfinished(index, "quay", ["boat"])
+    result = run("backup", str(data_dir / "backups"))
+    assert (result.returncode, "`aggregator forget quay --yes`" in result.stderr) == (3, True)
