@@ -10,7 +10,7 @@ from collections.abc import Callable
 from functools import partial
 from multiprocessing.managers import BaseManager
 from threading import Thread
-from typing import Any, cast
+from typing import Any, cast, override
 
 from fastapi import FastAPI
 from starlette.types import ASGIApp
@@ -27,6 +27,20 @@ WORKER_TIMEOUT_S = 60  # a worker that doesn't answer for so long is replaced; o
 
 class WorkerFailed(AggregatorError):
     """A worker could not start, so the server has stopped."""
+
+
+class _Supervisor(Multiprocess):
+    """Notices at once if a worker ends before it has answered a ping.
+
+    uvicorn keeps the worker's end of their pipe open in the parent too. It would so wait WORKER_TIMEOUT_S for the
+    answer, and meanwhile replace no worker and ignore Ctrl-C.
+    """
+
+    @override
+    def keep_subprocess_alive(self) -> None:
+        for process in self.processes:
+            process.child_conn.close()
+        super().keep_subprocess_alive()
 
 
 def share_with_workers[T](value: T) -> T:
@@ -51,7 +65,7 @@ def run_workers(build_app: Callable[[], FastAPI], count: int, listener: socket.s
     start_worker = partial(_start_worker, build_app)
     config = configure_uvicorn(start_worker, factory=True, workers=count, timeout_worker_healthcheck=WORKER_TIMEOUT_S)
     handlers = {number: signal.getsignal(number) for number in SIGNALS}
-    supervisor = Multiprocess(config, [listener])
+    supervisor = _Supervisor(config, [listener])
 
     # The other signals keep their meaning. uvicorn would restart the workers when the terminal is closed, for example.
     for number in handlers.keys() - {signal.SIGINT, signal.SIGTERM}:
