@@ -8,9 +8,9 @@ from aggregator.pipeline.stats.counts import CrawlCounts
 from aggregator.pipeline.stats.site_status import SiteState, site_state
 
 NOTHING_DUE = CrawlCounts(sources=1, discovered=9, not_due=9)
-ONE_VIDEO = CrawlCounts(sources=1, discovered=1, fetched=1, new=1, posts=1)
+ONE_VIDEO = CrawlCounts(sources=1, discovered=1, fetched=1, new=1, feed_posts=1)
 ONE_GALLERY = CrawlCounts(sources=1, discovered=1, fetched=1, dropped=Counter(gallery=1))
-REFUSED = CrawlCounts(sources=1, discovered=3, fetched=1, new=1, posts=1, failed=Counter({"http 402": 2}))
+REFUSED = CrawlCounts(sources=1, discovered=3, fetched=1, new=1, feed_posts=1, failed=Counter({"http 402": 2}))
 HEADLINES = SiteState("headlines", "http 403")
 
 
@@ -20,7 +20,7 @@ HEADLINES = SiteState("headlines", "http 403")
         (None, ONE_VIDEO, SiteState("works")),
         (None, REFUSED, SiteState("refuses", "http 402")),
         (None, CrawlCounts(sources=1, fetched=9, headlines=Counter({"not asked": 6, "http 403": 3})), HEADLINES),
-        (None, CrawlCounts(sources=1, rejected=20), SiteState("rejected", "20 links")),
+        (None, CrawlCounts(sources=1, rejected_links=20), SiteState("rejected", "20 links")),
         (None, CrawlCounts(sources=1, discovered=9), None),
         (None, ONE_GALLERY, SiteState("no pages", "gallery")),
         (SiteState("works"), ONE_GALLERY, SiteState("works")),

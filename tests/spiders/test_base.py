@@ -412,7 +412,7 @@ def test_crawling_a_closed_site_makes_no_requests(runner: CrawlRunner, site: Moc
     spec = {"feeds": (site.add_feed("/feed", "/story/1"),), "closed_since": "2025-06"}
     result = runner.crawl(spec, [site.address])
     assert site.requests == []
-    assert result.counts.held == "site has published nothing since 2025-06"
+    assert result.counts.skip_reason == "site has published nothing since 2025-06"
     assert not result.counts.is_failed
 
 

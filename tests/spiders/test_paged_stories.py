@@ -52,7 +52,7 @@ def test_pages_in_plain_divs_are_one_story_even_if_a_sitemap_lists_them_first(ru
     paths = serve(site, form)
     result = crawl(runner, site, paths[::-1])
     assert get_story(runner, site).body == body_of(1, 2, 3)
-    assert (result.counts.new, result.counts.cut, result.counts.unasked, result.warnings) == (1, 0, 0, [])
+    assert (result.counts.new, result.counts.cut_short, result.counts.unasked, result.warnings) == (1, 0, 0, [])
 
 
 def test_a_page_beyond_the_limit_is_reported_and_does_not_replace_the_story(runner, site):
@@ -109,7 +109,7 @@ def test_refused_further_pages_cost_no_first_page(runner, site, status, monkeypa
         site.put(path, make_html(make_paragraphs(number), f"{path}?page=2"))
         site.responses[f"{path}?page=2"] = MockResponse(b"For members only", status)
     result = crawl(runner, site, paths)
-    assert (result.counts.new, result.counts.cut) == (len(paths), len(paths))
+    assert (result.counts.new, result.counts.cut_short) == (len(paths), len(paths))
     assert not [warning for warning in result.warnings if "skipping a host" in warning]
 
 

@@ -64,7 +64,7 @@ class Discovery:
         if replacements and self.run.again:  # the user may have repaired the spec's own sources
             works |= await self._poller.poll_all(self.spider.sources)
         counts = self.run.counts_for(self.spider.name)
-        counts.rejected += len(self._recorder.rejected)  # not those of sources that are only tried
+        counts.rejected_links += len(self._recorder.rejected)  # not those of sources that are only tried
         if works and not replacements:
             self._state = replace(self._state, found=())
         is_host_down = bool(self.spider.sources) and self._poller.failure_reasons <= HOST_FAILURES

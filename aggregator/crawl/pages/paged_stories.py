@@ -75,7 +75,7 @@ class PagedStories:
     def report_if_cut(self, merged: MergedPage) -> None:
         """Count and log a story that lacks some of its pages."""
         if merged.problem:
-            self._counts.cut += 1
+            self._counts.cut_short += 1
             page = merged.page
             message = "story cut site=%s %s: it is read only up to page %d, because %s"
             log.warning(message, page.site, page.url, page.parts, merged.problem)

@@ -169,7 +169,7 @@ class SiteChecker:
         story_links = [link for link in links if self.site.accepts(link)]
         rejected = len(links) - len(story_links)
         counts.sources += 1
-        counts.rejected += rejected
+        counts.rejected_links += rejected
         if not story_links:
             return Finding(label, problem="; ".join((self._explain_no_stories(links), *limits)))
         self._story_links += story_links
@@ -229,7 +229,7 @@ class SiteChecker:
                 continue
             counts.fetched += 1
             counts.new += 1
-            counts.posts += _is_post(link)
+            counts.feed_posts += _is_post(link)
             self.result.findings.append(Finding("story", page.url))
             self.result.findings.extend(_check_field(self.result.story, name, self._zone) for name in FIELDS)
             self.result.findings.extend(_describe_own_values(page, self.result.story))
@@ -244,7 +244,7 @@ class SiteChecker:
         is_out_of_reach = is_hidden or reason in BLOCKED or link.is_external or link.source_home
         has_headline = bool(link.headline and link.title and is_out_of_reach)
         counts.fetched += has_headline or isinstance(drop, Drop)
-        counts.scripted += reason == NEEDS_BROWSER
+        counts.script_pages += reason == NEEDS_BROWSER
         if has_headline:
             counts.headlines[reason] += 1
         elif isinstance(drop, Drop):

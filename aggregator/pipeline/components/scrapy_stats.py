@@ -81,8 +81,8 @@ class ResultPublisher:
         stats.set_value("aggregator/failed", counts.all_failures.total())
         if counts.backfill:
             stats.set_value("aggregator/backfill", counts.backfill.to_dict())
-        if counts.held:
-            stats.set_value("aggregator/held", counts.held)
+        if counts.skip_reason:
+            stats.set_value("aggregator/held", counts.skip_reason)
 
     def _report_problem(self, counts: CrawlCounts) -> None:
         site = self._crawler.spidercls.name

@@ -1,99 +1,58 @@
 """Counts what happened to every page of one crawl."""
 
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from typing import Any
 
 from aggregator.fetch.reason_groups import LONG_DELAY, PAUSED
 from aggregator.pipeline.stats.backfill_report import BackfillReport
 
-COUNTS = (
-    "sources", "discovered", "not_due", "skipped", "fetched", "unchanged", "new", "changed", "quarantined", "doubted",
-    "mistaken", "moved", "unread", "scripted", "posts", "rejected", "cut",
-)  # fmt: skip
-REASONS = ("dropped", "failed", "discovery_failed", "headlines")  # the fields that are counted by reason
+REASONS = ("dropped", "failed", "discovery_failed", "headlines")  # the fields that are stored by reason
 PAGE_FAULTS = frozenset({"too large"})  # reasons for a failure that say nothing about the site's other pages
 
 
-@dataclass(slots=True)
-class CrawlCounts:
-    """The counts of one site. Each discovered page is in exactly one of not_due, skipped, fetched, failed and unasked.
+def _reported_as(key: str) -> int:
+    """Declare a number that has this key in JSON and in the stored history of a site."""
+    return field(default=0, metadata={"key": key})
 
-    sources: feeds, sitemaps and listings that were read or are unchanged.
-    unread: feeds, sitemaps and listings that failed. discovery_failed has the reasons.
-    rejected: recent links in the sources that the spec doesn't accept as the site's stories.
-    discovered: distinct pages in the sources, plus earlier pages that are due for another fetch.
-    not_due: earlier pages that are not due yet.
-    skipped: left for the next crawl because of MAX_STORIES_PER_CRAWL.
-    failed: pages that could not be fetched, by reason.
-    fetched: pages with a response. They are divided into:
-        new, changed: stories.
-        unchanged: the server said so, or the text is the same.
-        headlines: stories of which only the headline is stored because the page was unreadable, by reason.
-        dropped: pages that are not stories, by reason.
-        quarantined: pages that caused an error, which are stored with it.
 
-    These pages are also in the counts above:
-    doubted: stories that were missing, but so many at once that it looks like an outage. They are not marked removed.
-    mistaken: complete stories that were served with an error status.
-    moved: stored stories that were found at another URL.
-    cut: stories that lack some of their numbered pages.
-    scripted: pages that have no content until a browser runs their JavaScript.
-    posts: videos and posts, which are taken from their feed without a request.
-    not_modified: unchanged pages that reached no pipeline: the server answered 304, or another story has their text.
-    headline_outcomes: the headline stories again, as "new", "changed" and "unchanged".
-    failed_pipelines: pages on which a pipeline raised an error, by the name of the pipeline.
+@dataclass(slots=True, kw_only=True)
+class PageCounts:
+    """The counts that can be added up over several sites. A `Counter` counts by reason, unless its comment differs.
 
-    is_plain_spider: the spider is not a `NewsSpider`. It has no sources, and only the pages that it yields are counted.
-    yielded_items: the items of such a spider on which no pipeline failed, whether they are pages or not.
-    failed_requests: the requests of such a spider that failed, by reason.
-    other_items: the items of any spider that are not indexed, because they are dictionaries or of its own class.
-
-    backfill: how far back `crawl --since` has got; None in an ordinary crawl.
-    notice: what the user must be told once, even by a crawl that is otherwise quiet.
-    is_again: `crawl --again` has added pages that are not due, so the next crawl may not fetch the skipped ones.
+    Each discovered page is in exactly one of not_due, skipped, fetched, failed and unasked. Each fetched page is in
+    exactly one of unchanged, new, changed, headlines, dropped, quarantined and pending.
     """
 
-    sources: int = 0
-    discovered: int = 0
-    not_due: int = 0
-    skipped: int = 0
-    fetched: int = 0
-    unchanged: int = 0
-    new: int = 0
-    changed: int = 0
-    quarantined: int = 0
-    doubted: int = 0
-    mistaken: int = 0
-    moved: int = 0
-    unread: int = 0
-    dropped: Counter[str] = field(default_factory=Counter)
-    failed: Counter[str] = field(default_factory=Counter)
-    headlines: Counter[str] = field(default_factory=Counter)
-    discovery_failed: Counter[str] = field(default_factory=Counter)
-    pause_s: float | None = None  # the maximum wait for the next crawl, set if this one missed stories or left work
-    has_same_source: bool = False  # a source that listed stories before is unchanged
-    held: str = ""  # why this crawl skipped the site; usually, another process was crawling it
-    scripted: int = 0
-    headline_outcomes: Counter[str] = field(default_factory=Counter, compare=False)
-    posts: int = 0
-    rejected: int = 0
-    failed_pipelines: Counter[str] = field(default_factory=Counter, compare=False)
-    is_plain_spider: bool = field(default=False, compare=False)
-    yielded_items: int = field(default=0, compare=False)
+    sources: int = _reported_as("sources")  # feeds, sitemaps and listings that were read or are unchanged
+    discovery_failed: Counter[str] = field(default_factory=Counter)  # those that failed
+    discovered: int = _reported_as("discovered")  # distinct pages in the sources, and earlier pages that are due
+    not_due: int = _reported_as("not_due")  # earlier pages that are not due for another fetch yet
+    skipped: int = _reported_as("skipped")  # left for the next crawl because of MAX_STORIES_PER_CRAWL
+    failed: Counter[str] = field(default_factory=Counter)  # pages that could not be fetched
+    fetched: int = _reported_as("fetched")  # pages with a response
+
+    # What became of the fetched pages.
+    unchanged: int = _reported_as("unchanged")  # the server said so, or the text is the same
+    new: int = _reported_as("new")
+    changed: int = _reported_as("changed")
+    headlines: Counter[str] = field(default_factory=Counter)  # unreadable, so only the headline is stored
+    dropped: Counter[str] = field(default_factory=Counter)  # not stories
+    quarantined: int = _reported_as("quarantined")  # caused an error, and are stored with it
+
+    # Details, which overlap with the counts above.
+    missing_in_outage: int = _reported_as("doubted")  # so many stories were missing that none is marked as removed
+    whole_despite_error: int = _reported_as("mistaken")  # complete stories that were served with an error status
+    moved: int = _reported_as("moved")  # stored stories that were found at another URL
+    unread: int = _reported_as("unread")  # sources that failed; `discovery_failed` has the reasons
+    script_pages: int = _reported_as("scripted")  # empty until a browser runs their JavaScript
+    feed_posts: int = _reported_as("posts")  # videos and posts, which are taken from their feed without a request
+    rejected_links: int = _reported_as("rejected")  # recent links that the spec doesn't accept as the site's stories
+    cut_short: int = _reported_as("cut")  # stories that lack some of their numbered pages
+    # Unchanged pages that reached no pipeline, because the server answered 304 or another story has their text.
     not_modified: int = field(default=0, compare=False)
-    failed_requests: Counter[str] = field(default_factory=Counter, compare=False)
-    other_items: int = field(default=0, compare=False)
-    backfill: BackfillReport | None = field(default=None, compare=False)
-    notice: str = field(default="", compare=False)
-    is_again: bool = field(default=False, compare=False, kw_only=True)
-
-    @property
-    def all_failures(self) -> Counter[str]:
-        """The sources, pages and other requests that failed, by reason."""
-        return self.discovery_failed + self.failed + self.failed_requests
-
-    cut: int = field(default=0, kw_only=True)
+    headline_outcomes: Counter[str] = field(default_factory=Counter, compare=False)  # by "new", "changed", "unchanged"
+    failed_pipelines: Counter[str] = field(default_factory=Counter, compare=False)  # by the name of the pipeline
 
     @property
     def stories(self) -> int:
@@ -119,6 +78,43 @@ class CrawlCounts:
     def unasked(self) -> int:
         """Discovered pages that were not requested because the crawl was stopped."""
         return self.discovered - self.not_due - self.skipped - self.fetched - self.failed.total()
+
+    def get_numbers(self) -> dict[str, int]:
+        """Return the numbers that are reported and stored, by their keys."""
+        return {count.metadata["key"]: getattr(self, count.name) for count in fields(self) if count.metadata}
+
+    def add(self, other: PageCounts) -> None:
+        """Add the counts of another site to these."""
+        for count in fields(PageCounts):
+            own, added = getattr(self, count.name), getattr(other, count.name)
+            if isinstance(own, Counter):
+                own.update(added)
+            else:
+                setattr(self, count.name, own + added)
+
+
+@dataclass(slots=True, kw_only=True)
+class CrawlCounts(PageCounts):
+    """The counts of one site, with what else is known about its crawl."""
+
+    skip_reason: str = ""  # why this crawl skipped the site; usually, another process was crawling it
+    pause_s: float | None = None  # the maximum wait for the next crawl, set if this one missed stories or left work
+    has_same_source: bool = False  # a source that listed stories before is unchanged
+    notice: str = field(default="", compare=False)  # what the user must be told once, even by a quiet crawl
+    backfill: BackfillReport | None = field(default=None, compare=False)  # how far back `crawl --since` has got
+    other_items: int = field(default=0, compare=False)  # not indexed: dictionaries, or items of the spider's own class
+    # `crawl --again` has added pages that are not due, so the next crawl may not fetch the skipped ones.
+    is_again: bool = field(default=False, compare=False)
+
+    # A plain spider is no `NewsSpider`. It has no sources, and only the pages that it yields are counted.
+    is_plain_spider: bool = field(default=False, compare=False)
+    yielded_items: int = field(default=0, compare=False)  # those on which no pipeline failed, whether pages or not
+    failed_requests: Counter[str] = field(default_factory=Counter, compare=False)
+
+    @property
+    def all_failures(self) -> Counter[str]:
+        """The sources, pages and other requests that failed, by reason."""
+        return self.discovery_failed + self.failed + self.failed_requests
 
     @property
     def has_only_failed_pages(self) -> bool:
@@ -151,20 +147,14 @@ class CrawlCounts:
     @property
     def is_empty(self) -> bool:
         """Whether the site has no feed, sitemap or listing to request, or its plain spider yielded nothing."""
-        if self.sources or self.discovered or self.fetched or self.held or self.yielded_items:
+        if self.sources or self.discovered or self.fetched or self.skip_reason or self.yielded_items:
             return False
         return not any(getattr(self, name) for name in REASONS)
 
     def to_dict(self) -> dict[str, Any]:
-        """All counts by name, including the computed ones."""
-        counts: dict[str, Any] = {name: getattr(self, name) for name in (*COUNTS, "pending", "unasked", "held")}
+        """Return the counts as JSON values, including the computed ones."""
+        others: dict[str, Any] = {"pending": self.pending, "unasked": self.unasked, "held": self.skip_reason}
         if self.backfill:
-            counts["backfill"] = self.backfill.to_dict()
-        return counts | {name: dict(getattr(self, name)) for name in (*REASONS, "headline_outcomes")}
-
-    def add(self, other: CrawlCounts) -> None:
-        """Add the counts of another crawl to these."""
-        for name in (*COUNTS, "not_modified"):
-            setattr(self, name, getattr(self, name) + getattr(other, name))
-        for name in (*REASONS, "headline_outcomes", "failed_pipelines"):
-            getattr(self, name).update(getattr(other, name))
+            others["backfill"] = self.backfill.to_dict()
+        counters = {name: dict(getattr(self, name)) for name in (*REASONS, "headline_outcomes")}
+        return self.get_numbers() | others | counters

@@ -15,7 +15,7 @@ from typing import Self
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.pipeline.archive import quarantine, runs
-from aggregator.pipeline.stats.counts import COUNTS, REASONS, CrawlCounts
+from aggregator.pipeline.stats.counts import REASONS, CrawlCounts
 from aggregator.pipeline.stats.site_status import SiteState, SiteStatus, site_state
 from aggregator.utils.store.table import EntryTable
 
@@ -40,7 +40,7 @@ class CrawlSummary:
 
     @classmethod
     def from_counts(cls, counts: CrawlCounts, at: datetime) -> Self:
-        nonzero = {name: getattr(counts, name) for name in COUNTS if getattr(counts, name)}
+        nonzero = {key: number for key, number in counts.get_numbers().items() if number}
         reasons = {name: _limit_reasons(getattr(counts, name)) for name in REASONS}
         return cls(at, nonzero, **reasons)
 
@@ -154,7 +154,7 @@ def record_run(index: Index, counts_by_site: Mapping[str, CrawlCounts], timings:
     """Store the counts and timings of a run. If the index is unavailable, that is only logged."""
     try:
         for site, counts in counts_by_site.items():
-            if counts != CrawlCounts() and not counts.held and not counts.was_paused:
+            if counts != CrawlCounts() and not counts.skip_reason and not counts.was_paused:
                 record_crawl(index, site, counts, at)
         record_timings(index, timings)
     except IndexUnavailable as error:

@@ -123,7 +123,7 @@ def site_status(counts: CrawlCounts) -> SiteStatus | None:
 
 def _status_of_pages(counts: CrawlCounts) -> SiteStatus | None:
     """Return the status by what became of the pages that a crawl has found."""
-    pages = counts.fetched - counts.posts
+    pages = counts.fetched - counts.feed_posts
     if _has_whole_story(counts):
         return "works"
     if _needs_browser(counts):
@@ -139,7 +139,7 @@ def _status_of_pages(counts: CrawlCounts) -> SiteStatus | None:
         return "no pages"
     if (counts.sources or counts.fetched) and (counts.discovered or counts.has_same_source):
         return "works"
-    if counts.rejected:
+    if counts.rejected_links:
         return "rejected"
     if counts.sources or counts.fetched:
         return "silent"
@@ -157,7 +157,7 @@ def _has_only_rechecks(counts: CrawlCounts) -> bool:
 
 
 def _has_whole_story(counts: CrawlCounts) -> bool:
-    stories = counts.new + counts.changed + counts.unchanged - counts.posts
+    stories = counts.new + counts.changed + counts.unchanged - counts.feed_posts
     if counts.quarantined:  # a page that was not modified doesn't show that the pipelines work
         stories -= counts.not_modified
     return stories > 0
@@ -173,7 +173,7 @@ def _is_still(previous: SiteStatus, status: SiteStatus, counts: CrawlCounts) -> 
 
 def _main_reason(status: SiteStatus, counts: CrawlCounts) -> str:
     if status == "rejected":
-        return pluralize(counts.rejected, "link")
+        return pluralize(counts.rejected_links, "link")
     if status == "quarantined":
         return ", ".join(sorted(counts.failed_pipelines))
     if status in ("works", "silent", "scripts"):
@@ -188,7 +188,7 @@ def _needs_browser(counts: CrawlCounts) -> bool:
     """Whether most pages or all listings are empty without their scripts, or the browser for them is missing."""
     if not counts.sources and "needs JavaScript" in counts.discovery_failed:
         return True
-    return 2 * counts.scripted > counts.fetched or "no browser" in counts.failed | counts.discovery_failed
+    return 2 * counts.script_pages > counts.fetched or "no browser" in counts.failed | counts.discovery_failed
 
 
 def _failure_status(reasons: set[str], default: SiteStatus) -> SiteStatus:

@@ -31,7 +31,7 @@ def count_indexed(stats: CrawlCounts, item: Item, story: Story, outcome: str) ->
         stats.headlines[reason] += 1
         stats.headline_outcomes[outcome] += 1
         if page.status == 200 and not is_consent_wall and needs_javascript(page.body):
-            stats.scripted += 1
+            stats.script_pages += 1
     elif outcome == "new":
         stats.new += 1
     elif outcome == "changed":
@@ -39,16 +39,16 @@ def count_indexed(stats: CrawlCounts, item: Item, story: Story, outcome: str) ->
     else:
         stats.unchanged += 1
     if story.kind != HEADLINE and page.status == NOT_REQUESTED:  # a video or a social post, taken from its feed
-        stats.posts += 1
+        stats.feed_posts += 1
     if is_error(page):
-        stats.mistaken += 1
+        stats.whole_despite_error += 1
 
 
 def count_dropped(stats: CrawlCounts, page: Page, drop: Drop) -> None:
     """Add a dropped page to the statistics of its site."""
     stats.dropped[drop.reason] += 1
     if isinstance(drop, EmptyPage | NoText) and needs_javascript(page.body):
-        stats.scripted += 1
+        stats.script_pages += 1
 
 
 def _headline_reason(page: Page, record: PageRecord) -> str:

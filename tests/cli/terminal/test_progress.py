@@ -34,7 +34,7 @@ def test_the_report_says_why_pages_were_dropped_or_failed() -> None:
 
 
 def test_the_report_mentions_a_suspected_outage() -> None:
-    (line,) = progress.summary_lines({"quaystreet": CrawlCounts(doubted=9)})
+    (line,) = progress.summary_lines({"quaystreet": CrawlCounts(missing_in_outage=9)})
     assert line == "quaystreet: 9 stories disappeared at once, which looks like an outage; none was marked as removed"
 
 

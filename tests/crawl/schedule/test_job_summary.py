@@ -23,7 +23,7 @@ def test_headline_stories_count_as_new_or_changed() -> None:
 
 def test_the_summary_of_a_leased_site_names_the_holder() -> None:
     assert (
-        summarise_output("crawl a", json.dumps({"a": CrawlCounts(held="crawl a: held by b").to_dict()}))
+        summarise_output("crawl a", json.dumps({"a": CrawlCounts(skip_reason="crawl a: held by b").to_dict()}))
         == "crawl a: held by b"
     )
 

@@ -167,7 +167,7 @@ def test_many_removals_in_one_run_are_treated_as_an_outage(config: Config) -> No
     counts = replay_files(
         config, write_unfinished_file(config, *(make_archived_page(name, "", minutes=90, status=410) for name in names))
     )["news"]
-    assert counts.doubted == 9
+    assert counts.missing_in_outage == 9
     assert counts.dropped["gone"] == 9
     assert [story.removed for story in list_stored_stories(config)] == [None] * 9
 

@@ -38,7 +38,7 @@ def test_counts_are_empty_only_if_nothing_was_attempted() -> None:
     assert CrawlCounts().is_empty
     for counts in (
         CrawlCounts(sources=1),
-        CrawlCounts(held="crawl quay: by another"),
+        CrawlCounts(skip_reason="crawl quay: by another"),
         CrawlCounts(discovery_failed=Counter(timeout=1)),
     ):
         assert not counts.is_empty
@@ -48,3 +48,18 @@ def test_counts_are_added_up() -> None:
     total = CrawlCounts(discovered=1, new=1, dropped=Counter(listing=1))
     total.add(CrawlCounts(discovered=2, new=1, dropped=Counter(listing=1, gallery=1), failed=Counter(dns=1)))
     assert total == CrawlCounts(discovered=3, new=2, dropped=Counter(listing=2, gallery=1), failed=Counter(dns=1))
+
+
+def test_numbers_keep_the_keys_that_earlier_releases_stored() -> None:
+    numbers = CrawlCounts(
+        missing_in_outage=1,
+        whole_despite_error=2,
+        unread=3,
+        script_pages=4,
+        feed_posts=5,
+        rejected_links=6,
+        cut_short=7,
+        not_modified=8,
+    ).get_numbers()
+    nonzero = {key: number for key, number in numbers.items() if number}
+    assert nonzero == {"doubted": 1, "mistaken": 2, "unread": 3, "scripted": 4, "posts": 5, "rejected": 6, "cut": 7}

@@ -102,7 +102,7 @@ def test_a_feed_that_is_gone_is_the_reason_although_an_old_story_is_gone_too() -
         ([OFFLINE], "unreachable"),
         ([OFFLINE, NOTHING_DUE], "quarantined"),
         ([CrawlCounts(sources=1, discovered=1, fetched=1, unchanged=1), NOTHING_DUE], "works"),
-        ([CrawlCounts(sources=1, discovered=1, fetched=1, new=1, posts=1)], "works"),
+        ([CrawlCounts(sources=1, discovered=1, fetched=1, new=1, feed_posts=1)], "works"),
         ([HEADLINES_ONLY, NOTHING_DUE], "headlines"),
     ],
 )

@@ -18,7 +18,7 @@ GOOD = replace(FETCHED, new=3)
     [
         GOOD,
         CrawlCounts(sources=1),
-        CrawlCounts(held="another process is crawling it"),
+        CrawlCounts(skip_reason="another process is crawling it"),
         CrawlCounts(is_plain_spider=True),
         replace(GOOD, failed=Counter({"http 404": 1, "robots": 1})),
         replace(FETCHED, dropped=Counter(video=3)),
@@ -49,7 +49,7 @@ def test_a_failed_crawl_is_explained(counts, expected):
         (replace(GOOD, discovery_failed=Counter(timeout=1)), "1 timeout"),
         (replace(GOOD, failed=Counter({"http 503": 2})), "2 http 503"),
         (replace(FETCHED, dropped=Counter(consent_wall=3)), "send the site's cookie"),
-        (replace(FETCHED, dropped=Counter(empty=3), scripted=3), "needs_browser"),
+        (replace(FETCHED, dropped=Counter(empty=3), script_pages=3), "needs_browser"),
         (replace(FETCHED, headlines=Counter({"no text": 3})), "too short (a story needs 15 words"),
     ],
 )
