@@ -11,7 +11,7 @@ from aggregator.digest.building.updates import update_edition
 from aggregator.digest.rendering.render import headline
 from aggregator.search.ranking.caveat_reading import read_caveats
 from aggregator.search.ranking.events import WeightedEvent
-from aggregator.search.turns.doubted_deaths import find_doubt
+from aggregator.search.turns.doubts import find_doubt
 from tests.support.digests import compose_digest
 from tests.support.durations import HOUR, MINUTE
 from tests.support.happenings import tag_and_label

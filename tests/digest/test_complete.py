@@ -181,6 +181,12 @@ def test_no_denial_is_only_counted_and_denials_come_first(agency):
         assert "denies" in re.search(r"^- \[.*", text, re.M)[0]
 
 
+def test_a_headline_that_might_turn_the_news_is_not_only_counted(agency):
+    alive = make_news("alive", f"{STAR} is alive and well")
+    agency.add(alive, *make_many(3))
+    assert [clip.id for line in agency.digest().roster for clip in line.clips if clip.is_essential] == [alive.id]
+
+
 def test_a_line_has_its_label_and_the_denial_that_came_overnight(agency):
     claim = f"{STAR} sells the mill, and leaves town by night"
     agency.add(*make_many(8, key="a"), *make_many(8, key="b"))

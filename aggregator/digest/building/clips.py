@@ -25,8 +25,8 @@ from aggregator.search.event_stories import group_by_event
 from aggregator.search.headlines.news import is_major_news
 from aggregator.search.hits.appearances import naming_sentence
 from aggregator.search.ranking.reader import ReaderProfile
-from aggregator.search.turns.developments import is_denial
-from aggregator.search.turns.reversals import takes_back
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns import may_turn
 
 LINES_PER_DAY = 12  # for each person, unless DIGEST_EVENTS was raised
 
@@ -209,9 +209,9 @@ def _build_clip(appearance: Appearance, zone: ZoneInfo, *, is_essential: bool) -
 
 
 def _is_important(appearance: Appearance) -> bool:
-    """Return whether a story has a denial, or major news of this person or of whomever it is about."""
+    """Return whether a story might turn the news, or has major news of this person or of whomever it is about."""
     story = appearance.story
-    if is_denial(story) or takes_back(story.title, ()):
+    if is_denial(story) or may_turn(story):
         return True
     return is_major_news(story) or is_major_news(story, appearance.ids)
 

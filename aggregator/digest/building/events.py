@@ -41,7 +41,8 @@ from aggregator.search.ranking.repeats import drop_repeats
 from aggregator.search.ranking.variety import Slot, line_up
 from aggregator.search.sites import add_stored_publishers, load_outlets
 from aggregator.search.sourcing import Coverage, TimelineEntry, analyse_coverage
-from aggregator.search.turns.developments import is_denial
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns import may_turn
 
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MIN_WEIGHT = 0.6  # more than one outlet's column or story about nobody, so that a slow day gets a short digest
@@ -308,6 +309,7 @@ def _build_event(
         earliest=outlet_name(all_stories[origin.earliest]) if is_shared and origin.earliest else "",
         summary=summarise_event(stories, lead_story),
         thread=main_thread(story.thread for story in stories),
+        lead_may_turn=may_turn(lead_story),
     )
 
 

@@ -7,7 +7,9 @@ from aggregator.happenings.detect import with_english_topics
 from aggregator.model import HEADLINE, Story
 from aggregator.search.headlines.clarity import topic_words
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.turns.developments import MIN_DELAY, is_denial, reverses
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns import may_turn
+from aggregator.search.turns.developments import MIN_DELAY
 
 
 def choose_lead(stories: Sequence[Story], language: str) -> Story:
@@ -30,7 +32,7 @@ def _is_free(story: Story) -> bool:
 
 def _has_news_of(story: Story, lead: Story) -> bool:
     """Return whether a story reports the same news as the lead, so that it can take the lead's place."""
-    if is_denial(story) != is_denial(lead) or reverses(lead, story):
+    if is_denial(story) != is_denial(lead) or may_turn(lead, [story]):
         return False
     has_all_happenings = set(with_english_topics(lead).happenings) <= set(story.happenings)
     if not has_all_happenings or story.language != lead.language:

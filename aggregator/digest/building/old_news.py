@@ -4,18 +4,15 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from aggregator.happenings.detect import with_english_topics
-from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted
 from aggregator.search.event_stories import group_by_event
 from aggregator.search.headlines.news import MAJOR_HAPPENINGS, is_major_in_english, is_major_news
-from aggregator.search.headlines.wording import has_wording
 from aggregator.search.ranking.events import WeightedEvent
-from aggregator.search.turns.developments import PAUSE, find_next_step, is_denial
-from aggregator.search.turns.doubted_deaths import find_new_doubt
-from aggregator.search.turns.reversals import takes_back
-from aggregator.search.turns.turns import NewsTurn, find_turn
-from aggregator.search.turns.undoing import refutes_grave_news
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns import NewsTurn, find_turn
+from aggregator.search.turns.developments import find_next_step, list_steps
+from aggregator.search.turns.doubts import find_new_doubt
 
 # Besides a turn by `find_turn`, these developments bring an event back if no shown story has reported them yet.
 TURNS = MAJOR_HAPPENINGS | {"health", "denied", "reversal", "confirmation"}
@@ -69,15 +66,9 @@ def keep_turns(turns: Sequence[NewsTurn], others: Iterable[Story]) -> tuple[Stor
         return ()
     stories = {turn.story.id: turn.story for turn in turns}
     for story in filter(is_major_in_english, others):
-        if not any(_takes_back(turn, story) for turn in turns):
+        if not any(turn.refutes(story) for turn in turns):
             stories[story.id] = story
     return tuple(sorted(stories.values(), key=lambda story: story.time))
-
-
-def _takes_back(turn: NewsTurn, story: Story) -> bool:
-    """Return whether a turn refutes a story. A person has only one death, but may be arrested again."""
-    may_be_new = "death" not in story.happenings and story.time - turn.story.time >= PAUSE
-    return not may_be_new and refutes_grave_news(turn.story, story)
 
 
 def _is_major_turn(turn: NewsTurn) -> bool:
@@ -101,22 +92,10 @@ def _with_new_step(stories: Sequence[Story], known: Sequence[Story], followed: C
     """Return the stories with one of TURNS that the known stories lack, or a followed person's first major news."""
     known = list(map(with_english_topics, known))
     titles = [story.title for story in known]
-    known_turns = {*_list_steps(story, titles) for story in known}
+    known_turns = {*list_steps(story, titles) for story in known}
     # A statement on the record is a development only after a rumour.
     turns = TURNS | {"confirmed"} if "rumour" in known_turns else TURNS
     new_turns = turns - known_turns
     people_without_major_news = [person for person in followed if not with_major_news(known, [person])]
     major = {story.id for story in with_major_news(map(with_english_topics, stories), people_without_major_news)}
-    return tuple(story for story in stories if _list_steps(story, titles) & new_turns or story.id in major)
-
-
-def _list_steps(story: Story, shown_titles: Sequence[str]) -> set[str]:
-    """Return what the headline reports, whether it reverses or confirms something, and the status of the claim."""
-    turns: set[str] = set(news_happenings(with_english_topics(story)))
-    if takes_back(story.title, shown_titles):
-        turns.add("reversal")
-    if has_wording(story.title, "confirmation"):
-        turns.add("confirmation")
-    if story.evidence and story.main_claim and story.main_claim.status:
-        turns.add(story.main_claim.status)
-    return turns
+    return tuple(story for story in stories if list_steps(story, titles) & new_turns or story.id in major)

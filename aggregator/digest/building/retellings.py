@@ -12,7 +12,8 @@ from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.spelling.fold import key
 from aggregator.search.headlines.clarity import topic_words
-from aggregator.search.turns.developments import is_denial, is_reversal
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns import may_turn
 from aggregator.utils.printable import comparison_key
 
 
@@ -39,12 +40,14 @@ def _retells(story: Story, group: Sequence[Story], zone: ZoneInfo) -> bool:
         return True
     if outlet_name(story) in map(outlet_name, group):  # an outlet changes its headline when it has more to say
         return False
-    if is_reversal(story.title) != is_reversal(first.title) or not set(story.happenings) <= set(first.happenings):
+    if not set(story.happenings) <= set(first.happenings):
         return False
     people = _list_headline_people(story)
     if people != _list_headline_people(first)[: len(people)]:  # their order tells who sues whom
         return False
-    return bool(topic_words(story)) and set(key(story.title).split()) <= set(key(first.title).split())
+    if not topic_words(story) or not set(key(story.title).split()) <= set(key(first.title).split()):
+        return False
+    return not may_turn(story, [first], any_negation=True) and not may_turn(first, [story], any_negation=True)
 
 
 def _list_headline_people(story: Story) -> list[str]:

@@ -25,7 +25,7 @@ from aggregator.search.ranking.events import RankingCriteria, WeightedEvent, ran
 from aggregator.search.ranking.reader import ReaderProfile, main_language
 from aggregator.search.ranking.variety import line_up
 from aggregator.search.sites import add_stored_publishers
-from aggregator.search.turns.turns import NewsTurn
+from aggregator.search.turns import NewsTurn
 
 MAX_HEADLINES = 3
 MIN_MAJOR_WEIGHT = 1.0  # for a death, an arrest, a wedding or the like: one outlet, unless it is politics or a column

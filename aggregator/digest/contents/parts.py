@@ -5,8 +5,15 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from aggregator.config.translation import with_colon
-from aggregator.digest.contents.items import BriefEvent, Clip, DigestEntry, DigestEvent, ItemUpdate, updates_of
-from aggregator.digest.contents.later_headlines import LaterHeadline
+from aggregator.digest.contents.items import (
+    BriefEvent,
+    Clip,
+    DigestEntry,
+    DigestEvent,
+    ItemUpdate,
+    LaterHeadline,
+    updates_of,
+)
 from aggregator.utils.printable import comparison_key
 
 News = DigestEvent | BriefEvent

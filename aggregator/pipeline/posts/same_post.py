@@ -46,7 +46,7 @@ from aggregator.revisions.merge import all_revisions, as_revision, have_same_ran
 from aggregator.revisions.page_values import last_fetch, with_extracted_date
 from aggregator.revisions.substitutes import share_of_known_words
 from aggregator.search.headlines.news import MAJOR_HAPPENINGS
-from aggregator.search.turns.developments import reverses
+from aggregator.search.turns.reversals import reverses
 from aggregator.search.turns.undoing import undoes
 from aggregator.utils.sentences import split_sentences
 from aggregator.utils.url_paths import page_slug

@@ -15,6 +15,7 @@ MIN_LISTED_PEOPLE = 3
 _LIST_SEPARATOR = re.compile(r",? and |, ")
 _WHOLE_CLAUSE = re.compile(r"\S*(?: [^\s,;]+){3,}[,;]['’]? ")  # between two names: " wins in court, "
 MAJOR_HAPPENINGS = frozenset(kind for kind, happening in HAPPENINGS.items() if happening.is_major)
+GRAVE_HAPPENINGS = frozenset({"death", "arrest"})
 
 
 def is_filler(story: Story) -> bool:

@@ -15,9 +15,9 @@ from aggregator.model import Story
 from aggregator.revisions.marks import story_marks
 from aggregator.search.event_stories import NOT_WITHDRAWN, group_by_event, in_order, run_searches
 from aggregator.search.ranking.caveats import NO_CAVEATS, Caveats, find_caveats
+from aggregator.search.turns import is_grave_reversal
 from aggregator.search.turns.aftermaths import AftermathReader, match_outcome_words
 from aggregator.search.turns.death_turns import read_death_turns
-from aggregator.search.turns.grave_reversals import find_survivors
 
 MAX_DENIALS = 100  # the newest that are read for one page of events
 MAX_LATER_STORIES = 60  # the same for later stories, and for those that have the words of an outcome
@@ -79,7 +79,7 @@ def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[s
     headlines = [*shown, *outcomes.values()]
     candidates = reader.read(headlines)
     denials = _search_events(reader.index, headlines, only_denials=True)
-    turns = read_death_turns(reader.index, [story for story in headlines if find_survivors(story)])
+    turns = read_death_turns(reader.index, list(filter(is_grave_reversal, headlines)))
     caveats = {}
     for story in shown:
         stories: list[Story] = []

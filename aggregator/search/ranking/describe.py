@@ -18,11 +18,8 @@ from aggregator.search.ranking.short_headlines import find_short_major_news
 from aggregator.search.ranking.titles import best_title
 from aggregator.search.sourcing.citations import latest_denial
 from aggregator.search.sourcing.denials import denies
-from aggregator.search.turns.developments import find_development, follow_outlet
-from aggregator.search.turns.overtaking import is_next_step, list_decisive
-from aggregator.search.turns.reversals import takes_back
-from aggregator.search.turns.turns import find_turn
-from aggregator.search.turns.undoing import is_same_language
+from aggregator.search.turns.developments import find_development, follow_outlet, is_side_story
+from aggregator.search.turns.overtaking import list_overtaking
 
 MIN_HAPPENING_SHARE = 1 / 3  # of an event's stories
 MAX_PEOPLE = 20
@@ -33,7 +30,6 @@ LENGTH_BONUS = 0.1  # for each full step in the length of its story
 LENGTH_STEP_CHARS = 1_000
 MAX_LENGTH_STEPS = 3
 FILLER_PENALTY = 0.5  # a review or a roundup, where others have the news
-MAX_STORIES = 60  # the latest of an event
 
 
 def describe(id: str, members: Iterable[Member], now: datetime) -> Cluster:
@@ -101,18 +97,8 @@ def main_thread(threads: Iterable[str | None]) -> str | None:
 
 
 def find_overtaking(shown: Story, stories: Sequence[Story], chosen_until: datetime) -> Story | None:
-    """Return the later story that turns the news of *shown* or reports a new major happening, or None.
-
-    stories: those that may be quoted, in order of publication. They are of its event, or turn its death.
-    chosen_until: the headline was chosen among the stories before this time, so only a turn among them counts.
-    """
-    others = [story for story in stories if story.id != shown.id and is_same_language(story, shown)][-MAX_STORIES:]
-    earlier = [story for story in others if story.time <= shown.time]
-    later = [story for story in others if story.time > shown.time]
-    turns = list(filter(None, (find_turn(story, [shown], earlier) for story in later)))
-    unseen = [story for story in later if story.time >= chosen_until]
-    next_steps = [story for story in unseen if is_next_step(story, shown, earlier)]
-    changes = next_steps or list_decisive(turns)
+    """Return the best headline among those of `list_overtaking`, or None if there is none."""
+    changes = list_overtaking(shown, stories, chosen_until)
     return choose_headline(changes) if changes else None
 
 
@@ -188,7 +174,7 @@ def _source_bonus(story: Member, credited: set[str]) -> float:
 
 def _hidden_major_news(lead: Member, stories: Sequence[Member]) -> Member | None:
     """The best headline of the event's major news, if the lead is a side story that doesn't even mention it."""
-    if MAJOR_HAPPENINGS.intersection(lead.happenings) or takes_back(lead.title, [story.title for story in stories]):
+    if not is_side_story(lead, stories):
         return None
     major = [story for story in stories if story.has_own_major and clarity(story.title) >= clarity(lead.title)]
     major = [story for story in major if not opens_with_question(story.title)]

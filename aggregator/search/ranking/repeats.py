@@ -9,8 +9,8 @@ from aggregator.model import Story
 from aggregator.search.headlines.clarity import is_teaser, topic_words
 from aggregator.search.ranking.describe import choose_headline, main_thread
 from aggregator.search.ranking.variety import Slot
-from aggregator.search.turns.developments import is_denial
-from aggregator.search.turns.reversals import takes_back
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns import may_turn
 
 # Two headlines of a thread tell the same news if they name the same person first, and share this many other words and
 # this share of those of the shorter.
@@ -29,9 +29,9 @@ def drop_repeats(
         if thread is None:
             return True
         lead = choose_headline(clusters[id], language)
-        titles = [earlier.title for earlier in shown[thread] if _is_same_news(lead, earlier)]
-        adds_nothing = titles or (is_link and is_teaser(lead.title))  # a link has no summary that could explain it
-        if adds_nothing and not any(is_denial(story) or takes_back(story.title, titles) for story in clusters[id]):
+        same = [earlier for earlier in shown[thread] if _is_same_news(lead, earlier)]
+        adds_nothing = same or (is_link and is_teaser(lead.title))  # a link has no summary that could explain it
+        if adds_nothing and not any(_must_stay(story, same) for story in clusters[id]):
             return False
         shown[thread].append(lead)
         return True
@@ -40,6 +40,10 @@ def drop_repeats(
         if admit(slot.id, is_link=False):
             links = (id for id in slot.related if admit(id, is_link=True))
             yield Slot(slot.id, tuple(islice(links, max_links)))
+
+
+def _must_stay(story: Story, shown: Sequence[Story]) -> bool:
+    return is_denial(story) or may_turn(story) or may_turn(story, shown)
 
 
 def _is_same_news(story: Story, other: Story) -> bool:

@@ -57,6 +57,11 @@ def denies(story: LabelledStory, shown: LabelledStory) -> bool:
     return len(claim & denied) >= min(len(claim), 1 if needs_one_word else MIN_SHARED_WORDS)
 
 
+def is_denial(story: LabelledStory) -> bool:
+    """Return whether a story has the label "denial", wherever its sentence stands."""
+    return story.evidence is not None and story.evidence.label == "denial"
+
+
 def _is_contested(shown: LabelledStory, claim: frozenset[str], denial: LabelledStory) -> bool:
     """Return whether the headline of *shown* is an accusation or a rumour. claim: its stems, without names.
 

@@ -15,7 +15,8 @@ from aggregator.model import Story
 from aggregator.search.event_stories import NOT_WITHDRAWN, find_events, in_order, read_ends, run_searches
 from aggregator.search.headlines.news import is_filler
 from aggregator.search.headlines.wording import has_wording
-from aggregator.search.turns.grave_reversals import reports_survival
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns.grave_reversals import ends_case, reports_survival
 from aggregator.search.turns.overtaking import EARLIER_STEPS, is_next_step, list_decisive
 from aggregator.search.turns.same_matter import (
     OUTCOME_WORDS,
@@ -110,6 +111,26 @@ def invites_denial(shown: Story) -> bool:
     Over weeks, the event of any other news collects denials of details.
     """
     return shown.evidence is not None and shown.evidence.label not in ("on_record", "denial")
+
+
+def may_answer(denial: Story, shown: Story) -> bool:
+    """Return False beneath a denial or an acquittal, where the event's other denials answer the first claim."""
+    if is_denial(shown) and shown.evidence and shown.evidence.field == "title":
+        return False
+    if ends_case(shown.title):
+        return denial.evidence is not None and ends_case(denial.evidence.sentence)
+    return True
+
+
+def only_denies(later: Story, shown: Story) -> bool:
+    """Return whether a headline denies another, and doesn't call off or settle its news."""
+    return denies_in_headline(later, shown) and not undoes(later, shown)
+
+
+def find_rebuttal(outcome: Story, stories: Sequence[Story], hidden: Collection[str]) -> Story | None:
+    """Return what overtakes an outcome in its turn, provided that it denies or undoes it."""
+    sequel = judge_aftermath(outcome, stories, hidden).overtaking
+    return sequel if sequel and (denies_in_headline(sequel, outcome) or undoes(sequel, outcome)) else None
 
 
 def first_reports(outcomes: Sequence[Story]) -> list[Story]:

@@ -4,21 +4,31 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
-from aggregator.clusters.words import is_negated, stems
+from aggregator.clusters.words import stems
 from aggregator.happenings.detect import with_english_topics
+from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
 from aggregator.search.event_stories import count_outlets
 from aggregator.search.headlines.clarity import REACTION_PENALTY, clarity, find_central, is_teaser, topic_words
 from aggregator.search.headlines.member import Member
 from aggregator.search.headlines.news import MAJOR_HAPPENINGS
 from aggregator.search.headlines.wording import MAX_CHARS, has_wording
-from aggregator.search.turns.reversals import find_reversals, negates, takes_back
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns.reversals import (
+    PAUSE,
+    find_reversals,
+    is_reversal,
+    negates,
+    restates,
+    reverses,
+    takes_back,
+)
+from aggregator.search.turns.undoing import refutes_grave_news, undoes
 
 MIN_OUTLETS = 2
 MIN_SHARE = 2 / 3  # of the stories since the first of them, because some outlets are late with the old news
 MIN_DELAY = timedelta(hours=2)  # after the first story; until then, new words are only other words
 MIN_NEW_WORDS = 2  # a single one is often a synonym
-PAUSE = timedelta(hours=6)  # after this, any new word counts, and outlets know of a reversal
 # Each of the major happenings is bigger news than those before it.
 _BY_SIZE = ("law", "engaged", "pregnant", "lawsuit", "married", "birth", "split", "arrest", "miscarriage", "death")
 
@@ -71,16 +81,6 @@ def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
     return story
 
 
-def reverses(later: Member | Story, earlier: Member | Story) -> bool:
-    """Whether a headline denies or calls off the matter of an earlier one, or confirms what that one denied."""
-    if takes_back(earlier.title, [later.title]):
-        is_opposite = has_wording(later.title, "confirmation") and not is_reversal(later.title)
-    else:
-        is_opposite = takes_back(later.title, [earlier.title])
-    is_same_matter = _restates(later, [earlier]) or not _english_topics(later).isdisjoint(_english_topics(earlier))
-    return is_opposite and (is_same_matter or negates(later.title, earlier.title))
-
-
 def find_overtaken(titles: Sequence[str]) -> set[int]:
     """The positions of the titles that don't reflect the latest reversal, or a confirmation that followed it.
 
@@ -94,17 +94,46 @@ def find_overtaken(titles: Sequence[str]) -> set[int]:
     return set(range(len(titles))) - (reversals if latest in reversals else confirmations - reversals)
 
 
-def _english_topics(story: Member | Story) -> set[str]:
-    return set(with_english_topics(story).happenings if isinstance(story, Story) else story.happenings)
+def find_first_reversal(titles: Sequence[str]) -> int | None:
+    """Return the position of the first title that has overtaken the others, or None if none has."""
+    overtaken = find_overtaken(titles)
+    if not overtaken:
+        return None
+    return next((position for position in range(len(titles)) if position not in overtaken), None)
 
 
-def is_denial(story: Member | Story) -> bool:
-    return story.evidence is not None and story.evidence.label == "denial"
+def reverses_own_report(story: Story, earlier: Sequence[Story]) -> bool:
+    """Return whether a story is the first reversal of its event, and reverses a story of its own outlet."""
+    if not is_reversal(story.title) or find_reversals([other.title for other in earlier]):
+        return False
+    return any(other.site == story.site and reverses(story, other) for other in earlier)
 
 
-def is_reversal(title: str) -> bool:
-    """Whether a headline could take something back. Use `takes_back` if the earlier headlines are known."""
-    return takes_back(title, ()) or is_negated(title)
+def list_steps(story: Story, shown_titles: Sequence[str]) -> set[str]:
+    """Return what the headline reports, whether it reverses or confirms something, and the status of the claim."""
+    steps: set[str] = set(news_happenings(with_english_topics(story)))
+    if takes_back(story.title, shown_titles):
+        steps.add("reversal")
+    if has_wording(story.title, "confirmation"):
+        steps.add("confirmation")
+    if story.evidence and story.main_claim and story.main_claim.status:
+        steps.add(story.main_claim.status)
+    return steps
+
+
+def is_side_story(story: Member, stories: Sequence[Member]) -> bool:
+    """Return whether a headline neither mentions major news nor takes back the news of its event."""
+    titles = [other.title for other in stories]
+    return MAJOR_HAPPENINGS.isdisjoint(story.happenings) and not takes_back(story.title, titles)
+
+
+def outdates(other: Member, news: Member) -> bool:
+    """Return whether another headline negates the news, or reports its outcome. A late repeat doesn't undo a denial."""
+    if negates(other.title, news.title):
+        return True
+    if other.story is None or news.story is None:
+        return False
+    return refutes_grave_news(other.story, news.story) or (other.at > news.at and undoes(other.story, news.story))
 
 
 def _size(story: Member) -> int:
@@ -123,13 +152,13 @@ def _find_groups(stories: Sequence[Member], reversals: Sequence[int]) -> Iterato
             words_by_group[group].add(word)
     for group, words in words_by_group.items():
         earlier = stories[: group[0]]
-        is_distinct = len(words) >= MIN_NEW_WORDS and any(_restates(stories[position], earlier) for position in group)
+        is_distinct = len(words) >= MIN_NEW_WORDS and any(restates(stories[position], earlier) for position in group)
         if is_distinct or words & MAJOR_HAPPENINGS or stories[group[0]].at - earlier[-1].at >= PAUSE:
             yield group
     if reversals:
         reversal = stories[reversals[-1]]
         reworded = sorted({group[0] for group in uses.values() if stories[group[0]].at - reversal.at >= PAUSE})
-        group = tuple(position for position in reworded if _restates(stories[position], [reversal]))
+        group = tuple(position for position in reworded if restates(stories[position], [reversal]))
         if _prevails(group, stories):
             yield group
 
@@ -141,13 +170,6 @@ def _prevails(group: Sequence[int], stories: Sequence[Member]) -> bool:
         and stories[group[0]].at - stories[0].at >= MIN_DELAY
         and len({stories[position].outlet for position in group}) >= MIN_OUTLETS
     )
-
-
-def _restates(story: Member | Story, earlier: Sequence[Member | Story]) -> bool:
-    """Whether a headline has a word, other than a name, that most of the earlier ones have."""
-    names = (*(person.name for person in story.people), *(mention.text for mention in story.mentions))
-    words = stems(story.title) - stems(" ".join(dict.fromkeys(names)))
-    return any(2 * sum(word in stems(other.title) for other in earlier) > len(earlier) for word in words)
 
 
 def _continues(story: Member, earlier: Sequence[Member]) -> bool:

@@ -9,7 +9,8 @@ from aggregator.happenings.patterns import section_pattern
 from aggregator.happenings.rules import OF_COUPLES, HappeningMention
 from aggregator.model import Story
 from aggregator.search.headlines.wording import has_wording
-from aggregator.search.turns.developments import PAUSE, is_denial, is_reversal
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns.reversals import PAUSE, is_reversal
 from aggregator.search.turns.undoing import DISTINCT_HAPPENINGS, has_same_people
 
 # A headline that questions or denies a lawsuit or an arrest nearly always means the accusation.

@@ -11,7 +11,7 @@ from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted, unlisted_id
 from aggregator.people.whose_news import find_introducing_bands, whose_news
 from aggregator.search.headlines.wording import Wording, find_wording, has_wording
-from aggregator.search.turns.developments import is_reversal
+from aggregator.search.turns.reversals import is_reversal
 
 _CLAUSE_END = re.compile(r"""['"]?(?:$|\s*[,.:;!|…—–(]| - | (?:after|amid|despite|following|and|but)\b)""")
 _PRONOUN = re.compile(r"\b(?:i|s?he|his|her)\b")

@@ -1,12 +1,16 @@
-"""Decides whether an English headline takes back what earlier ones reported."""
+"""The loose rules for English headlines that take back earlier ones. Readers are never told that they do."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 
 from aggregator.clusters.words import is_negated, negated_words, stems
-from aggregator.happenings.detect import detect_happenings
+from aggregator.happenings.detect import detect_happenings, with_english_topics
+from aggregator.model import Story
+from aggregator.search.headlines.member import Member
 from aggregator.search.headlines.wording import has_wording
 
 MAX_EARLIER_TITLES = 20  # the first of an event, which say what its news is
+PAUSE = timedelta(hours=6)  # after this, any new word counts, and outlets know of a reversal
 
 
 def takes_back(title: str, earlier: Sequence[str]) -> bool:
@@ -35,3 +39,29 @@ def negates(title: str, other: str) -> bool:
     if stems(words[0]) <= stems(other) or has_other_verb:
         return True
     return any(kind in detect_happenings(other) for kind in detect_happenings(words[0]))
+
+
+def reverses(later: Member | Story, earlier: Member | Story) -> bool:
+    """Whether a headline denies or calls off the matter of an earlier one, or confirms what that one denied."""
+    if takes_back(earlier.title, [later.title]):
+        is_opposite = has_wording(later.title, "confirmation") and not is_reversal(later.title)
+    else:
+        is_opposite = takes_back(later.title, [earlier.title])
+    is_same_matter = restates(later, [earlier]) or not _english_topics(later).isdisjoint(_english_topics(earlier))
+    return is_opposite and (is_same_matter or negates(later.title, earlier.title))
+
+
+def is_reversal(title: str) -> bool:
+    """Whether a headline could take something back. Use `takes_back` if the earlier headlines are known."""
+    return takes_back(title, ()) or is_negated(title)
+
+
+def restates(story: Member | Story, earlier: Sequence[Member | Story]) -> bool:
+    """Whether a headline has a word, other than a name, that most of the earlier ones have."""
+    names = (*(person.name for person in story.people), *(mention.text for mention in story.mentions))
+    words = stems(story.title) - stems(" ".join(dict.fromkeys(names)))
+    return any(2 * sum(word in stems(other.title) for other in earlier) > len(earlier) for word in words)
+
+
+def _english_topics(story: Member | Story) -> set[str]:
+    return set(with_english_topics(story).happenings if isinstance(story, Story) else story.happenings)

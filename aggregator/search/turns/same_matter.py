@@ -14,8 +14,7 @@ from aggregator.search.headlines.clarity import topic_words
 from aggregator.search.headlines.news import headline_names
 from aggregator.search.headlines.wording import find_wording, has_wording
 from aggregator.search.sourcing.denials import denies
-from aggregator.search.turns.developments import reverses
-from aggregator.search.turns.reversals import takes_back
+from aggregator.search.turns.reversals import reverses, takes_back
 from aggregator.search.turns.undoing import MIN_SHARED_WORDS
 from aggregator.utils.wordlists import read_sections
 

@@ -1,4 +1,4 @@
-"""Decides whether a story turns the news that a reader has had. Pages, alerts and digests all ask `find_turn`.
+"""Answers whether a story turns the news that a reader has had (`find_turn`), and whether it might (`may_turn`).
 
 A page passes the headline that it shows, a watch what it has sent, and a digest what it has printed.
 """
@@ -6,17 +6,21 @@ A page passes the headline that it shows, a watch what it has sent, and a digest
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Literal
 
+from aggregator.clusters.words import is_negated
 from aggregator.happenings.detect import detect_in_language, with_english_topics
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
 from aggregator.search.event_stories import group_by_event
 from aggregator.search.headlines.wording import Wording, has_wording
-from aggregator.search.turns.developments import is_denial
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns.doubts import list_doubts
 from aggregator.search.turns.first_statements import comes_true
 from aggregator.search.turns.grave_reversals import find_survivors, list_headline_names, reports_survival
+from aggregator.search.turns.reversals import PAUSE, negates, reverses
 from aggregator.search.turns.same_matter import has_other_subject, is_other_case, is_other_plan
 from aggregator.search.turns.undoing import (
     DISTINCT_HAPPENINGS,
@@ -32,6 +36,8 @@ TurnKind = Literal["taken back", "confirmed", "settled", "come true"]
 _TURN_WORDINGS: Sequence[Wording] = (
     "settlement", "win", "no charge", "rescue", "negation", "cancellation", "confirmation",
 )  # fmt: skip
+_TAKING_BACK: Sequence[Wording] = ("reversal", "denial", "negation", "no charge")
+_ENDING: Sequence[Wording] = ("settlement", "rescue")
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +53,11 @@ class NewsTurn:
         """Whether it takes back a death or an arrest, or reports one after all."""
         return refutes_grave_news(self.story, self.outdated) or confirms_after_all(self.story, self.outdated)
 
+    def refutes(self, report: Story) -> bool:
+        """Return whether it takes back this report too. A person has only one death, but may be arrested again."""
+        may_be_new = "death" not in report.happenings and report.time - self.story.time >= PAUSE
+        return not may_be_new and refutes_grave_news(self.story, report)
+
 
 def find_turn(story: Story, known: Iterable[Story], earlier: Sequence[Story] = ()) -> NewsTurn | None:
     """Return how a story turns the news that a reader has had. It is None if it doesn't, or if they have that turn.
@@ -54,7 +65,7 @@ def find_turn(story: Story, known: Iterable[Story], earlier: Sequence[Story] = (
     known: the stories whose headlines the reader has had, of any event and in any order.
     earlier: other stories from before these. What they report already, the known ones may say in other words.
     """
-    if not may_turn(story):
+    if not _has_turn_words(story):
         return None
     related = _list_related(story, known)
     by_event = group_by_event(related)
@@ -72,13 +83,29 @@ def find_turn(story: Story, known: Iterable[Story], earlier: Sequence[Story] = (
     return None
 
 
+def may_turn(story: Story, known: Sequence[Story] = (), *, any_negation: bool = False) -> bool:
+    """Return whether a story might turn the news, so that it must not be folded away or passed over as a repeat.
+
+    It is true whenever `find_turn` can find a turn among the same stories. Readers are never told this answer.
+
+    known: the headlines to compare it with. Words such as "cancels" don't count against one that has them too.
+    Without any, only words that take something back by themselves count, such as "denies" or "is alive".
+    any_negation: a "not" or a refusal counts too, although it is mostly in an aside. Use it if a wrong yes is cheap.
+    """
+    if not known:
+        return bool(_list_signs(story, _TAKING_BACK, any_negation=any_negation))
+    list_signs = partial(_list_signs, wordings=(*_TAKING_BACK, *_ENDING), any_negation=any_negation)
+    signs = list_signs(story)
+    return any(signs - list_signs(other) or _may_answer(story, other) for other in known)
+
+
 def classify_turn(later: Story, shown: Story, earlier: Sequence[Story] = ()) -> TurnKind | None:
     """Return how a headline turns another, provided that both are about the same case, couple or plan.
 
     earlier: the stories of the event before *shown*.
     """
     later, shown = with_english_topics(later), with_english_topics(shown)
-    if not may_turn(later) or not is_same_language(later, shown) or not is_plain_report(later):
+    if not _has_turn_words(later) or not is_same_language(later, shown) or not is_plain_report(later):
         return None
     if confirms_after_all(later, shown):
         return "confirmed"
@@ -109,11 +136,34 @@ def drop_earlier_arrests(stories: Iterable[Story], latest: Story) -> list[Story]
     return [story for story in stories if story.time >= latest.time or story.event_id == latest.event_id]
 
 
-def may_turn(story: Story) -> bool:
+def is_grave_reversal(story: Story) -> bool:
+    """Return whether a headline says that somebody is alive or won't be charged, whatever the reader has had."""
+    return has_wording(story.title, "no charge") or bool(find_survivors(story))
+
+
+def _has_turn_words(story: Story) -> bool:
     """Return False for a headline that lacks the words of every rule. That spares most stories all comparisons."""
     if not DISTINCT_HAPPENINGS.isdisjoint(story.happenings):
         return True
     return any(has_wording(story.title, wording) for wording in _TURN_WORDINGS) or bool(find_survivors(story))
+
+
+def _list_signs(story: Story, wordings: Iterable[Wording], *, any_negation: bool) -> set[str]:
+    """Return the kinds of words in a headline that may take something back."""
+    signs: set[str] = {wording for wording in wordings if has_wording(story.title, wording)}
+    if find_survivors(story):
+        signs.add("survival")
+    if any_negation and is_negated(story.title):
+        signs.add("not")
+    if any_negation and has_wording(story.title, "negative"):
+        signs.add("refusal")
+    return signs
+
+
+def _may_answer(later: Story, shown: Story) -> bool:
+    if negates(later.title, shown.title) or reverses(later, shown):
+        return True
+    return classify_turn(later, shown) is not None or bool(list_doubts(shown, [later]))
 
 
 def _list_related(story: Story, others: Iterable[Story]) -> list[Story]:

@@ -14,9 +14,9 @@ from aggregator.happenings.news import is_look_back, title_mentions
 from aggregator.model import Story, is_english_or_unknown
 from aggregator.people.whose_news import share_people
 from aggregator.search.headlines.clarity import is_teaser, topic_words
-from aggregator.search.headlines.news import MAJOR_HAPPENINGS
+from aggregator.search.headlines.news import GRAVE_HAPPENINGS, MAJOR_HAPPENINGS
 from aggregator.search.headlines.wording import MAX_CHARS, Wording, find_wording, has_wording
-from aggregator.search.turns.developments import PAUSE, is_denial, is_reversal
+from aggregator.search.sourcing.denials import is_denial
 from aggregator.search.turns.grave_reversals import (
     confirms_death,
     find_survivors,
@@ -26,6 +26,7 @@ from aggregator.search.turns.grave_reversals import (
     states_charge,
     states_death,
 )
+from aggregator.search.turns.reversals import PAUSE, is_reversal
 from aggregator.utils.sentences import sentence_spans
 
 MIN_SHARED_WORDS = 0.5  # of those of the shorter headline, apart from names
@@ -34,7 +35,6 @@ CASES = frozenset({"law", "split"})  # the happenings that can be settled
 REVOCABLE_MATTERS = frozenset({"law", "split", "wedding"})  # nobody calls off an illness, a death or a birth
 # "law" is any word of the courts, so a headline that has it may well retell one that doesn't.
 DISTINCT_HAPPENINGS = MAJOR_HAPPENINGS - {"law"}
-GRAVE_HAPPENINGS = frozenset({"death", "arrest"})
 
 
 def undoes(later: Story, shown: Story, earlier: Sequence[Story] = ()) -> bool:

@@ -14,8 +14,8 @@ from aggregator.search.headlines.news import headline_names
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.people import prefer_naming
 from aggregator.search.ranking.weight import news_weight
-from aggregator.search.turns.developments import is_denial
-from aggregator.search.turns.doubted_deaths import list_doubts
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns.doubts import list_doubts
 from aggregator.watch.alerts.building import (
     MAX_PEOPLE,
     MAX_TEXT_CHARS,
@@ -34,9 +34,8 @@ from aggregator.watch.alerts.facts import (
 )
 from aggregator.watch.alerts.foreign_topics import choose_candidates, find_first_in_english
 from aggregator.watch.alerts.grave_news import UrgencyJudge, find_grave_news
-from aggregator.watch.alerts.order import order_alerts
 from aggregator.watch.alerts.rewrites import news_time
-from aggregator.watch.alerts.turn_alerts import CheckedEvent, add_turns, find_outside_turns
+from aggregator.watch.alerts.turn_alerts import CheckedEvent, add_turns, find_outside_turns, order_alerts
 from aggregator.watch.bulletin import RETRACTION, Alert, AlertHistory
 from aggregator.watch.query.scope import WatchScope
 from aggregator.watch.watch import Watch
@@ -53,7 +52,7 @@ MAX_CHECKED_TURN_AGE = timedelta(days=1)  # of a turn that an earlier release ha
 class DetectedAlerts:
     """The result of checking one watch.
 
-    alerts: new events before updates, the most important first.
+    alerts: in the order of `order_alerts`.
     states: the fingerprint of each checked cluster.
     only_follow_ups: the clusters whose alerts have nothing but follow-ups, and so are never urgent.
     """
@@ -136,18 +135,16 @@ def find_alerts(
         checked.append(CheckedEvent(event, alert, has_only_follow_ups, quotable, sendable, known))
 
     checked = add_turns(events, checked, history, stored, scope.watched, is_urgent=judge is not None)
-    alerts = [_complete_alert(each.alert, each, scope) for each in checked if each.alert]
+    checked = [replace(each, alert=_complete_alert(each.alert, each, scope)) for each in checked if each.alert]
     only_follow_ups = frozenset(each.event.cluster for each in checked if each.has_only_follow_ups)
-    outdated = {each.event.cluster for each in checked if each.is_taken_back}
-    ordered = sorted(order_alerts(alerts), key=lambda alert: alert.cluster in outdated)
-    return DetectedAlerts(tuple(ordered), current, only_follow_ups)
+    return DetectedAlerts(order_alerts(checked), current, only_follow_ups)
 
 
-def _complete_alert(alert: Alert, checked: CheckedEvent, scope: WatchScope) -> tuple[Alert, Story]:
-    """Return the alert with its quotation and its note on the watched people, and the story that it links to."""
+def _complete_alert(alert: Alert, checked: CheckedEvent, scope: WatchScope) -> Alert:
+    """Return the alert with its quotation and its note on the watched people."""
     lead = checked.event.stories[alert.story]
     quote = choose_quote(checked.quotable, lead)
-    return replace(alert, quote=quote, named_in_text=_named_only_in_text(lead, scope.people)), lead
+    return replace(alert, quote=quote, named_in_text=_named_only_in_text(lead, scope.people))
 
 
 def _may_send_turn(events: EventLoader, story: Story, turns_after: datetime | None, now: datetime) -> bool:

@@ -22,19 +22,18 @@ from aggregator.search.headlines.news import MAJOR_HAPPENINGS
 from aggregator.search.headlines.wording import has_wording
 from aggregator.search.sourcing import Coverage, TimelineEntry
 from aggregator.search.sourcing.citations import group_citations
-from aggregator.search.turns.developments import find_overtaken, is_reversal, reverses
+from aggregator.search.turns.developments import find_first_reversal, reverses_own_report
 from aggregator.search.turns.first_statements import states_first
-from aggregator.search.turns.reversals import find_reversals
-from aggregator.watch.alerts.follow_ups import has_new_words
 from aggregator.watch.alerts.rewrites import find_rewrite, news_time
 
 REPORT = "report:"  # the key prefix of a new headline. It is recognised by its story, unless that was rewritten.
 MIN_NEW_WORDS = 3  # in a headline, that no earlier story has in its headline or lead
 MIN_NEW_SHARE = 0.5  # of its words; with fewer, it retells the news with other details
+MIN_FOLLOW_UP_WORDS = 2  # new ones, for somebody who watches the event
 MAX_COMPARED_STORIES = 20
 TEASER_CLARITY = -1
 STATEMENT_LABELS = ("denial", "on_record")
-# Why a headline is worth an update although it may be a repeat: see `follow_ups.py`.
+# Why a headline is worth an update by the lenient rules, for a reader who prefers a repeat to a miss.
 FollowUp = Literal["first statement", "new words"]
 CHANGE_PHRASES = {
     "removed": "took its story down",
@@ -177,7 +176,8 @@ def _added_at(story: Story, sentence: str) -> datetime | None:
 def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Story]) -> Iterator[Fact]:
     """The headlines that say something that the stories before them didn't. Any other may still be a follow-up."""
     entries = [entry for entry in timeline if not entry.copy_of and not stories[entry.story].is_withdrawn]
-    reversal = _find_reversal(entries)
+    position = find_first_reversal([entry.title for entry in entries])
+    reversal = None if position is None else entries[position]
     earlier: list[Story] = []
     known_words: set[str] = set()
     for story, entry in _list_texts_by_arrival(entries, stories):
@@ -187,7 +187,7 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
                 entry is reversal
                 or _has_own_news(story, current, entry, earlier, known_words)
                 or _has_new_major_happening(story, earlier)
-                or _takes_back(story, earlier)
+                or reverses_own_report(story, earlier)
             )
             if is_new and _is_clear(story):
                 yield headline_fact(current, entry.name)
@@ -195,14 +195,6 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
                 yield replace(headline_fact(current, entry.name), follow_up=follow_up)
         known_words |= _news_words(story)
         earlier.append(story)
-
-
-def _find_reversal(entries: Sequence[TimelineEntry]) -> TimelineEntry | None:
-    """Return the first entry whose headline has overtaken the others, or None if the news has not been reversed."""
-    overtaken = find_overtaken([entry.title for entry in entries])
-    if not overtaken:
-        return None
-    return next((entry for place, entry in enumerate(entries) if place not in overtaken), None)
 
 
 def _list_texts_by_arrival(
@@ -242,7 +234,8 @@ def _classify_follow_up(story: Story, earlier: Sequence[Story], known_words: set
     readable = [first, *(other for other in others if not is_teaser(other.title))]  # a later teaser is not sent
     if _is_clear(story) and states_first(story, readable):
         return "first statement"
-    return "new words" if has_new_words(story, known_words) else None
+    new_words = stems(story.title) - known_words
+    return "new words" if len(new_words) >= MIN_FOLLOW_UP_WORDS else None
 
 
 def _news_words(story: Story) -> set[str]:
@@ -283,13 +276,6 @@ def _texts_with_news(story: Story) -> tuple[Story, ...]:
     happenings = detect_in_language(old.title, story.language, story.body)
     former = replace(story, title=old.title, body=old.body, revision=old.number, happenings=happenings)
     return former, replace(story, first_seen=rewrite.at)
-
-
-def _takes_back(story: Story, earlier: Sequence[Story]) -> bool:
-    """Whether it is the first reversal of its event, and reverses a story of its own outlet."""
-    if not is_reversal(story.title) or find_reversals([other.title for other in earlier]):
-        return False
-    return any(other.site == story.site and reverses(story, other) for other in earlier)
 
 
 def _changes(entry: TimelineEntry, story: Story) -> Iterator[Fact]:

@@ -7,8 +7,8 @@ from aggregator.happenings.patterns import language_pattern
 from aggregator.index import Index
 from aggregator.index.query.nodes import Everything, Exact, Node, Not, all_of, map_children, match_ids, wanted_values
 from aggregator.model import Story
-from aggregator.search.turns.developments import is_denial
-from aggregator.search.turns.grave_reversals import reports_survival
+from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns import refutes_grave_news
 
 
 def choose_candidates(
@@ -61,7 +61,8 @@ def _without_topics(node: Node) -> Node:
 
 
 def _refutes_death(story: Story, reports: Iterable[Story]) -> bool:
-    return has_english_headline(story) and any(reports_survival(story, report) for report in reports)
+    deaths = (report for report in reports if "death" in report.happenings)
+    return has_english_headline(story) and any(refutes_grave_news(story, death) for death in deaths)
 
 
 def _denies(story: Story) -> bool:

@@ -23,9 +23,9 @@ from aggregator.happenings.rules import HappeningMention
 from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted
 from aggregator.people.whose_news import whose_news
+from aggregator.search.headlines.news import GRAVE_HAPPENINGS
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.turns.turns import drop_earlier_arrests
-from aggregator.search.turns.undoing import GRAVE_HAPPENINGS, refutes_grave_news
+from aggregator.search.turns import drop_earlier_arrests, refutes_grave_news
 
 URGENT_KINDS = ("death", "arrest", "lawsuit", "split", "denial", "allegation")  # happenings and labels, gravest first
 LEGAL_KINDS = ("arrest", "lawsuit")

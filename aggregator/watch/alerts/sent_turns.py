@@ -12,10 +12,15 @@ from itertools import pairwise
 from aggregator.happenings.detect import has_english_headline
 from aggregator.model import Story
 from aggregator.revisions.merge import all_revisions
-from aggregator.search.headlines.wording import has_wording
-from aggregator.search.turns.grave_reversals import find_survivors
-from aggregator.search.turns.turns import NewsTurn, classify_turn, find_turn, with_headline
-from aggregator.search.turns.undoing import GRAVE_HAPPENINGS, refutes_grave_news
+from aggregator.search.headlines.news import GRAVE_HAPPENINGS
+from aggregator.search.turns import (
+    NewsTurn,
+    classify_turn,
+    find_turn,
+    is_grave_reversal,
+    refutes_grave_news,
+    with_headline,
+)
 from aggregator.watch.alerts.facts import short_id
 from aggregator.watch.alerts.grave_news import find_grave_news
 from aggregator.watch.alerts.rewrites import find_rewrite
@@ -69,7 +74,7 @@ def find_new_turns(
     for story in sorted((covered | dated).values(), key=lambda story: (story.time, story.id)):
         if (story.id, story.title) in told_headlines:
             continue
-        is_reversal = _is_grave_reversal(story)
+        is_reversal = is_grave_reversal(story)
         turn = None
         if story.id in dated:
             news = _drop_overruled(told, story, urgent, answers) if is_reversal else [*told, *unshown]
@@ -137,10 +142,6 @@ def _as_sent(story: Story, title: str) -> Story:
     return former if text is texts[0] else _with_time(former, text.fetched)
 
 
-def _is_grave_reversal(story: Story) -> bool:
-    return has_wording(story.title, "no charge") or bool(find_survivors(story))
-
-
 def _drop_overruled(
     told: Sequence[Story], reversal: Story, urgent: Iterable[Story], answers: Collection[str]
 ) -> Sequence[Story]:
@@ -152,7 +153,7 @@ def _drop_overruled(
     claim = next((claim for claim in reversed(claims) if refutes_grave_news(reversal, claim)), None)
     if claim is None:
         return told
-    return [story for story in told if story.time > claim.time or story.id in answers or not _is_grave_reversal(story)]
+    return [story for story in told if story.time > claim.time or story.id in answers or not is_grave_reversal(story)]
 
 
 def _prefer_shown(turn: NewsTurn, shown: Sequence[Story], told: Sequence[Story]) -> NewsTurn:

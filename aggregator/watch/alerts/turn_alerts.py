@@ -1,4 +1,4 @@
-"""Puts the turns that a check has found into the alerts of their events, or gives them alerts of their own."""
+"""Puts the turns that a check has found into the alerts of their events or into new ones, and orders the alerts."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -7,11 +7,10 @@ from datetime import datetime
 from aggregator.digest.contents.items import StoryLink
 from aggregator.index.query.nodes import Between, all_of
 from aggregator.model import Story
-from aggregator.search.headlines.news import is_major_in_english
+from aggregator.search.headlines.news import GRAVE_HAPPENINGS, is_major_in_english
+from aggregator.search.turns import NewsTurn, may_turn, refutes_grave_news
 from aggregator.search.turns.death_turns import scan_death_turns
-from aggregator.search.turns.doubted_deaths import find_doubt, find_new_doubt
-from aggregator.search.turns.turns import NewsTurn
-from aggregator.search.turns.undoing import GRAVE_HAPPENINGS, refutes_grave_news
+from aggregator.search.turns.doubts import find_doubt, find_new_doubt
 from aggregator.watch.alerts.building import build_alert
 from aggregator.watch.alerts.event_loader import AnalysedEvent, EventLoader
 from aggregator.watch.alerts.facts import headline_fact, short_id
@@ -28,7 +27,8 @@ class CheckedEvent:
     quotable: the stories that concern the watch, and have not been withdrawn.
     sendable: the ids of those that are neither muted nor too old to be sent.
     known: the stories that the reader has had without an alert.
-    is_taken_back: another alert of the same check takes back the death or the arrest that this one reports.
+    is_taken_back: another alert of the same check takes back this one's death or arrest, or its reversal.
+    turns: those of its alert. has_doubt: its alert has a headline that may take back a death which was sent.
     """
 
     event: AnalysedEvent
@@ -38,6 +38,8 @@ class CheckedEvent:
     sendable: Collection[str]
     known: Sequence[Story]
     is_taken_back: bool = False
+    turns: Sequence[NewsTurn] = ()
+    has_doubt: bool = False
 
 
 def find_outside_turns(
@@ -86,6 +88,43 @@ def add_turns(
     return [_with_doubt(_with_turns(each, turns, urgencies), sent) for each in checked]
 
 
+def order_alerts(checked: Iterable[CheckedEvent]) -> tuple[Alert, ...]:
+    """Return the alerts of a message in their order. The first one gives the subject.
+
+    New events come before updates. If the news turns or is denied, only new major news, such as a death, stays above
+    that. What another alert takes back comes last.
+
+    checked: the heaviest event first.
+    """
+    pairs = [(each.alert, each) for each in checked if each.alert]
+    pairs.sort(key=lambda pair: pair[0].is_update)
+    if any(each.turns or _disputes(alert, each) for alert, each in pairs):
+        pairs.sort(key=lambda pair: _rank_beside_turn(*pair))
+    pairs.sort(key=lambda pair: pair[1].is_taken_back)
+    return tuple(alert for alert, _ in pairs)
+
+
+def _rank_beside_turn(alert: Alert, checked: CheckedEvent) -> int:
+    if not alert.is_update and is_major_in_english(checked.event.stories[alert.story]):
+        return 0
+    if any(turn.is_grave for turn in checked.turns):
+        return 1
+    if _disputes(alert, checked):
+        return 2
+    return 3 if checked.turns else 4
+
+
+def _disputes(alert: Alert, checked: CheckedEvent) -> bool:
+    """Return whether an alert takes news back or might do so, or has a denial that is new to the reader."""
+    if checked.has_doubt or any(turn.kind == "taken back" for turn in checked.turns):
+        return True
+    if not alert.is_update:
+        return alert.quote is not None and alert.quote.label == "denial"
+    if any(statement.label == "denial" for statement in alert.statements):
+        return True
+    return any(may_turn(checked.event.stories[link.id]) for link in alert.headlines)
+
+
 def _list_shown_ids(alert: Alert) -> list[str]:
     return [alert.story, *(link.id for link in alert.headlines)]
 
@@ -104,12 +143,13 @@ def _with_turns(checked: CheckedEvent, turns: Sequence[NewsTurn], urgencies: Map
     if own:
         alert = _build_turn_alert(event, alert, own, urgencies)
         is_ordinary = checked.has_only_follow_ups or checked.alert is None
-        checked = replace(checked, alert=alert, has_only_follow_ups=is_ordinary and not alert.urgency)
+        checked = replace(checked, alert=alert, turns=own, has_only_follow_ups=is_ordinary and not alert.urgency)
     if alert is None:
         return checked
     lead = event.stories[alert.story]
     reversals = (turn.story for turn in turns if turn.story.time > lead.time)
-    return replace(checked, is_taken_back=any(refutes_grave_news(story, lead) for story in reversals))
+    is_turned = any(turn.is_grave and turn.outdated.id == lead.id for turn in turns)
+    return replace(checked, is_taken_back=is_turned or any(refutes_grave_news(story, lead) for story in reversals))
 
 
 def _build_turn_alert(
@@ -152,6 +192,7 @@ def _with_doubt(checked: CheckedEvent, sent: AlertedStories) -> CheckedEvent:
     shown = [story for story in sent.shown if story.id in event.stories]
     covered = [story for story in sent.covered if story.id in event.stories]
     doubt = find_new_doubt(sendable, shown, covered)
+    checked = replace(checked, has_doubt=doubt is not None)
     if doubt is None and alert:
         doubt = find_doubt(event.stories[alert.story], checked.quotable)
     if doubt is None:

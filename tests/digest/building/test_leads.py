@@ -10,7 +10,9 @@ from aggregator.model import HEADLINE, TaggedPerson
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.summary import choose_summary
 from aggregator.search.turns.developments import find_next_step
+from tests.support.past_year import HIM
 from tests.support.stories import make_story
+from tests.support.turns import make_headline
 
 TITLE = "Nova Vale buys a ferry and moves in"
 NEWS = "Nova Vale has bought a retired river ferry and lives on it with two dogs, the singer said on Monday morning."
@@ -25,6 +27,15 @@ def test_a_free_story_replaces_a_locked_one_only_if_it_has_the_news(title, is_ch
     free = make_story("b", title, site="courier")
     assert choose_headline([paid, free], "en") == paid
     assert choose_lead([paid, free], "en") == (free if is_chosen else paid)
+
+
+@pytest.mark.usefixtures("small_gazetteer")
+def test_a_free_report_of_a_death_does_not_replace_a_locked_one_of_its_hoax():
+    death = make_headline(f"Skerry actor {HIM} dead")
+    hoax = make_headline(f"Skerry actor {HIM} is the victim of a death hoax", 1, death, is_free=False)
+    stories = [death, hoax, make_headline(hoax.title, 2, death, is_free=False)]
+    assert choose_headline(stories, "en") == hoax
+    assert choose_lead(stories, "en") == hoax
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from aggregator.digest.rendering.render import headline
 from aggregator.digest.sending.messages import digest_message
 from aggregator.index import Index
 from aggregator.model import Absence, Notice, Story
+from aggregator.serialization import from_dict, to_dict
 from tests.support.digests import compose_digest, move_evidence_down, with_evidence
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS
@@ -148,6 +149,18 @@ def test_a_claim_that_was_denied_before_midnight_is_not_the_subject(index: Index
     assert event.quote
     assert (event.lead.title, event.quote.story) == (title, answer.id)
     assert (headline(edition) == title) == is_subject
+
+
+@pytest.mark.parametrize(("title", "was_subject"), [("Odalys Merrowick is not pregnant", False), (DENIAL, True)])
+def test_a_stored_digest_keeps_its_subject(index: Index, title: str, was_subject: bool) -> None:
+    answer = with_evidence(make_report("port", "Odalys Merrowick speaks out", NOON + HOUR), "denial", title)
+    store_as_event(index, make_report("quay", title), make_report("dock", title), answer)
+    edition = compose_digest(index)
+    assert headline(edition) == title
+    stored = to_dict(edition)
+    assert headline(from_dict(Edition, stored)) == title
+    del stored["events"][0]["lead_may_turn"]
+    assert (headline(from_dict(Edition, stored)) == title) == was_subject
 
 
 def test_an_event_with_major_news_since_midnight_is_not_the_subject(edition: Edition) -> None:

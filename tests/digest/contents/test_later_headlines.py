@@ -8,7 +8,6 @@ import pytest
 from aggregator.config import Config
 from aggregator.digest import Edition, StoredDigest, StoryLink, render
 from aggregator.digest.building.updates import update_edition
-from aggregator.digest.contents.later_headlines import choose_later_story, is_negative
 from aggregator.digest.editing.applying import shorten_event
 from aggregator.digest.editing.corrections import correct_edition
 from aggregator.digest.formats import FILE_FORMATS
@@ -19,6 +18,7 @@ from aggregator.index import Index
 from aggregator.model import Absence, Story
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.people import load
+from aggregator.search.turns.doubts import choose_later_story, is_negative
 from tests.support.digests import compose_digest, with_evidence
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS

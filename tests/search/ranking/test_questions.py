@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.turns.turns import find_turn
+from aggregator.search.turns import find_turn
 from tests.support.durations import HOUR
 from tests.support.happenings import tag_and_label
 from tests.support.newsroom import NOON

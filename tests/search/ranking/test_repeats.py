@@ -18,6 +18,7 @@ FIRST = "Zora Quill buys lighthouse island"
         ("Milo Vance buys lighthouse island", {}, True),
         ("Zora Quill denies buying lighthouse island", {}, True),
         ("Zora Quill did not buy lighthouse island", {}, True),
+        ("Zora Quill is alive and well on lighthouse island", {}, True),
         (FIRST, {"evidence": Evidence("denial", "She denied it.")}, True),
         (FIRST, {"evidence": Evidence("reportedly", "She reportedly did.")}, False),
         ("Why Zora Quill needs a new boat", {}, True),

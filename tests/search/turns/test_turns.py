@@ -1,9 +1,11 @@
 """Whether a headline turns the news that a reader has had, and in which way."""
 
+import random
+
 import pytest
 
 from aggregator.model import UnlinkedName
-from aggregator.search.turns.turns import find_turn
+from aggregator.search.turns import find_turn, may_turn
 from tests.support.past_year import CANCELLED, HER, HIM, OTHERS, TOUR
 from tests.support.turns import (
     ALIVE,
@@ -132,3 +134,57 @@ def test_a_death_is_taken_back_by_name_if_the_person_is_not_linked(unlinked):
 def test_a_death_is_confirmed_by_a_headline_in_which_the_name_was_not_recognised():
     report = make_headline(DEAD_AFTER_ALL, 8, people=(), mentions=())
     assert find_turn(report, [make_headline(ALIVE)]).kind == "confirmed"
+
+
+def test_a_story_might_turn_the_news_whenever_it_does():
+    chance = random.Random(1)
+    titles = sorted({title for first, later, _ in PAIRS for title in (first, later)})
+    turning = [(first, later) for first, later, kind in PAIRS if kind]
+    kinds = set()
+    for first, later in turning * 2:
+        claim = make_headline(first, 1)
+        known = [claim, *(make_headline(title, chance.randint(0, 9)) for title in chance.sample(titles, 2))]
+        earlier = [make_headline(chance.choice(titles), -1, claim)]
+        for title in (later, chance.choice(titles), f"{later}, and {chance.choice(turning)[1]}"):
+            story = make_headline(title, chance.choice((2, 10)), chance.choice((claim, None)))
+            if turn := find_turn(story, known, earlier):
+                kinds.add(turn.kind)
+                assert may_turn(story, known)
+                assert may_turn(story, [turn.outdated])
+    assert kinds == {"taken back", "confirmed", "settled", "come true"}
+
+
+def test_a_story_might_turn_the_news_that_only_earlier_stories_make_it_turn():
+    tour, story = make_headline(TOUR), make_headline(f"{CANCELLED} and settles lawsuit", 8)
+    assert find_turn(story, [tour]) is None
+    assert find_turn(story, [tour], [make_headline(SETTLEMENT, -1)])
+    assert may_turn(story, [tour])
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"),
+    [(ALIVE, True), (FREED, True), (CANCELLED, True), (f"{HER} is not pregnant", True), (DEATH, False), (TOUR, False)],
+)
+def test_some_words_might_turn_the_news_by_themselves(title, expected):
+    assert may_turn(make_headline(title)) == expected
+
+
+@pytest.mark.parametrize(
+    ("first", "later", "expected"),
+    [
+        (CANCELLED, CANCELLED, False),
+        (DEATH, DEAD_AFTER_ALL, False),
+        (f"{HER} cancels tour", f"{HER} did not cancel tour", True),
+        (f"{HER} cancels tour", f"{HER} denies that tour is cancelled", True),
+        (f"{HER} buys a ferry", f"{HER} does not buy a ferry", True),
+    ],
+)
+def test_a_repeat_cannot_turn_the_news_but_its_opposite_might(first, later, expected):
+    assert may_turn(make_headline(later, 1), [make_headline(first)]) == expected
+
+
+@pytest.mark.parametrize("words", ["is not sad", "refuses a toast"])
+def test_a_negation_in_an_aside_counts_only_on_request(words):
+    known, story = [make_headline(f"{HER} buys a ferry")], make_headline(f"{HER} buys a ferry and {words}", 1)
+    assert not may_turn(story, known)
+    assert may_turn(story, known, any_negation=True)

@@ -12,13 +12,15 @@ from aggregator.watch.alerts.muting import mute_stories
 from aggregator.watch.store import ALERT_KIND
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON
-from tests.support.past_year import HIM, OTHERS
+from tests.support.past_year import HER, HIM, OTHERS
 from tests.support.turns import ALIVE, ARREST, DEAD_AFTER_ALL, DEATH, FREED, LAWSUIT, SETTLEMENT, make_headline
 from tests.support.watches import Subscriber
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 OF_PERSON = "title:brightwater"
+OF_BOTH = f'"{HIM}" OR "{HER}"'
+ORDINARY = f"{HER} buys an old mill by the river"
 NOT_DEAD = f"{HIM} is not dead, says family"
 MORNING = 20  # hours after noon
 
@@ -70,6 +72,38 @@ def test_after_quiet_hours_the_reversal_gives_the_subject(subscriber, is_one_eve
     first = make_headline(DEATH)
     assert check(subscriber, 2, first, make_headline(ALIVE, 1, first if is_one_event else None)) == []
     assert check(subscriber, 3)[0] == (ALIVE, "denial")
+
+
+@pytest.mark.parametrize("is_one_event", [True, False])
+@pytest.mark.parametrize(
+    ("news", "turn"),
+    [(DEATH, f"{HIM} is alive and well"), (DEATH, NOT_DEAD), (ARREST, FREED), (LAWSUIT, SETTLEMENT)],
+)
+def test_a_turn_gives_the_subject_before_ordinary_news(subscriber, news, turn, is_one_event):
+    first = start(subscriber, news, query=OF_BOTH)
+    later = make_headline(turn, 1, first if is_one_event else None)
+    assert check(subscriber, 2, make_headline(ORDINARY, 0.9), later) == [(turn, ""), (ORDINARY, "")]
+
+
+@pytest.mark.parametrize(("news", "turn", "is_first"), [(DEATH, ALIVE, True), (LAWSUIT, SETTLEMENT, False)])
+def test_only_a_grave_turn_comes_before_a_denial(subscriber, news, turn, is_first):
+    first = start(subscriber, news, query=OF_BOTH, pace="daily")
+    denial = make_headline(f"{HER} denies buying a ferry", 1)
+    assert check(subscriber, 2, denial, make_headline(turn, 1, first)) == []
+    titles = [title for title, _ in check(subscriber, 13)]
+    assert titles == ([turn, denial.title] if is_first else [denial.title, turn])
+
+
+def test_what_may_take_back_a_death_in_another_language_gives_the_subject(subscriber):
+    first = start(subscriber, DEATH, query=OF_BOTH)
+    doubt = make_headline(f"{HIM} ist nicht tot", 1, first, language="de")
+    assert check(subscriber, 2, make_headline(ORDINARY, 0.9), doubt) == [(doubt.title, ""), (ORDINARY, "")]
+
+
+def test_a_reversal_is_not_the_subject_if_the_same_message_confirms_the_death(subscriber):
+    first = start(subscriber, DEATH)
+    sent = check(subscriber, 9, make_headline(ALIVE, 1), make_headline(DEAD_AFTER_ALL, 8, first))
+    assert sent == [(DEAD_AFTER_ALL, ""), (ALIVE, "")]
 
 
 def test_a_deleted_false_report_is_taken_back(subscriber):

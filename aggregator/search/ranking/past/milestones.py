@@ -13,9 +13,8 @@ from aggregator.search.headlines.news import MAJOR_HAPPENINGS, headline_names, i
 from aggregator.search.ranking.events import RankingCriteria
 from aggregator.search.ranking.past.events import PastEvent, PeriodEvents
 from aggregator.search.ranking.weight import SIDE_MENTION_FACTOR, story_value
+from aggregator.search.turns import is_taken_back_by, may_turn
 from aggregator.search.turns.aftermaths import Aftermath, AftermathReader, first_reports, match_quotable
-from aggregator.search.turns.reversals import takes_back
-from aggregator.search.turns.undoing import undoes
 
 MAX_MAIN_EVENTS = 14
 MAX_WITH_SMALL_TALK = 10  # with this many lines, a lone story needs a happening
@@ -88,7 +87,7 @@ def _repeats(story: Story, other: Story) -> bool:
     if len(topic_words(story) & topic_words(other)) < min_shared_words:
         return False
     earlier, later = in_order([story, other])
-    return not takes_back(later.title, [earlier.title]) and not undoes(later, earlier)
+    return not may_turn(later) and not may_turn(later, [earlier]) and not is_taken_back_by(later, earlier)
 
 
 def _choose_outcomes(aftermath: Aftermath, lines: Sequence[Story], people: Collection[str]) -> list[Story]:

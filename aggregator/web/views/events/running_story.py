@@ -3,14 +3,13 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from aggregator.happenings.detect import with_english_topics
 from aggregator.index.base import MAX_BUCKETS
 from aggregator.index.query.nodes import Exact, all_of
 from aggregator.model import Story
 from aggregator.search.event_stories import NOT_WITHDRAWN
 from aggregator.search.headlines.news import is_major_news
 from aggregator.search.headlines.wording import has_wording
-from aggregator.search.turns.turns import classify_turn, may_turn
+from aggregator.search.turns import classify_turn
 from aggregator.web.context import AppContext
 from aggregator.web.views.events.cards import EventCard
 from aggregator.web.views.events.hidden_outlets import OutletFilter
@@ -77,7 +76,7 @@ def _may_answer(card: EventCard, story: Story, earlier: Sequence[Story]) -> bool
         return False
     if has_wording(story.title, "denial") or card.caveats.objections:
         return True
-    return may_turn(with_english_topics(story)) and any(classify_turn(story, shown) for shown in earlier)
+    return any(classify_turn(story, shown) for shown in earlier)
 
 
 def _rank_events(context: AppContext, thread_id: str) -> tuple[list[str], list[str]]:

@@ -1,14 +1,20 @@
-"""Finds the headline that may take back a death where `find_turn` can't tell, because it reads only English.
+"""Chooses the headline that may take news back where `find_turn` can't tell.
 
-We never say that such a headline is a denial. It is shown with the death, and the reader judges it.
+That is one in another language after a death, or an English one with a negation or a refusal. We never say that such a
+headline is a denial. It is shown with the news, and the reader judges it.
 """
 
 from collections.abc import Iterable, Sequence
+from datetime import datetime
+from zoneinfo import ZoneInfo
 
+from aggregator.clusters.words import is_negated
 from aggregator.happenings.detect import has_english_headline, headline_language, lower_headline
 from aggregator.happenings.patterns import language_pattern
-from aggregator.model import Story
+from aggregator.model import Story, is_english_or_unknown
+from aggregator.search.headlines.wording import has_wording
 from aggregator.search.turns.grave_reversals import find_survivors, reports_survival
+from aggregator.search.turns.reversals import negates
 from aggregator.utils.printable import comparison_key
 
 _SECTIONS = ("negation", "denial", "alive")  # of a language's patterns, from the weakest sign to the plainest
@@ -47,6 +53,31 @@ def list_doubts(death: Story, stories: Iterable[Story]) -> list[Story]:
     return [story for story in event if _may_deny(story, death) and _follows_report(story, reports)]
 
 
+def is_negative(title: str) -> bool:
+    """Return whether an English headline has a negation or a refusal. A cancellation is neither."""
+    return is_negated(title) or has_wording(title, "negative")
+
+
+def choose_later_story(shown: Story, title: str, stories: Iterable[Story], zone: ZoneInfo) -> Story | None:
+    """Return the latest of these stories with a negative headline after that of *shown*, unless that is negative too.
+
+    One that negates a word of that headline comes first, and an original before any duplicate.
+    A retelling doesn't count. The result is *shown* itself if its outlet has rewritten the headline.
+
+    title: the headline of *shown* as the digest has it.
+    """
+    if is_negative(title) or not is_english_or_unknown(shown.language):
+        return None
+    negative = (story for story in stories if is_english_or_unknown(story.language) and is_negative(story.title))
+    later = [story for story in negative if story.id == shown.id or _is_later(story, shown, zone)]
+    candidates = [story for story in later if not _is_retelling(story, shown, title, zone)]
+
+    def rank(story: Story) -> tuple[bool, bool, datetime, str]:
+        return negates(story.title, title), story.duplicate_of is None, story.time, story.id
+
+    return max(candidates, key=rank, default=None)
+
+
 def _says_alive(story: Story) -> bool:
     """Return whether a headline in any language has words such as "is alive" or "has not died"."""
     return bool(find_survivors(story)) if has_english_headline(story) else _has_words(story, "alive")
@@ -77,3 +108,20 @@ def _has_words(story: Story, section: str) -> bool:
 
 def _has_same_headline(story: Story, other: Story) -> bool:
     return comparison_key(story.title) == comparison_key(other.title)
+
+
+def _is_retelling(story: Story, shown: Story, title: str, zone: ZoneInfo) -> bool:
+    """Return whether a story is another outlet's of the same day, and doesn't deny *title*.
+
+    The "not" or "never" of such a headline is mostly in a quotation or an aside.
+    """
+    is_same_day = story.local_time(zone).date() == shown.local_time(zone).date()
+    is_denial = has_wording(story.title, "denial") or negates(story.title, title)
+    return story.site != shown.site and is_same_day and not is_denial
+
+
+def _is_later(story: Story, shown: Story, zone: ZoneInfo) -> bool:
+    """Return whether a story came after another. Within a day, that is unknown if one of them has only a date."""
+    if "day" in (story.published_precision, shown.published_precision):
+        return story.local_time(zone).date() > shown.local_time(zone).date()
+    return story.time > shown.time
