@@ -133,6 +133,7 @@ def test_only_both_ends_of_a_long_undated_index_are_requested(runner: CrawlRunne
     assert len(requested_paths) <= 12
 
 
+@pytest.mark.main_job
 def test_an_empty_last_sitemap_does_not_hide_the_one_before_it(runner: CrawlRunner, site: MockSite) -> None:
     paths = [f"/map{n}.xml" for n in range(1, 15)]
     children = "".join(f"<sitemap><loc>{site.url(path)}</loc></sitemap>" for path in paths)
