@@ -1,6 +1,6 @@
 """The backfill of one site: which of its sources are read, and in which order.
 
-A backfill keeps no state of its own. The links of one list are in memory, and the page log says which pages we have.
+A backfill stores no position. The links of one list are in memory, and the page log says which pages we have.
 """
 
 import asyncio
@@ -16,12 +16,12 @@ from aggregator.crawl.backfill.paged_lists import PagedList
 from aggregator.crawl.backfill.pages import BackfillPages
 from aggregator.crawl.backfill.round_taker import BackfillStopped
 from aggregator.crawl.backfill.sitemap_tree import SitemapTree
-from aggregator.crawl.backfill.unread_lists import remember_unread_lists
 from aggregator.crawl.discovery import candidates, wordpress
 from aggregator.crawl.discovery.links import Link
 from aggregator.crawl.discovery.polling import SourcePoller
 from aggregator.crawl.discovery.recorder import LinkRecorder
 from aggregator.crawl.discovery.site import Site, Source
+from aggregator.crawl.discovery.state import hash_link
 from aggregator.errors import ArchiveFull, IndexUnavailable, describe_error
 from aggregator.fetch.reason_groups import REDIRECT_LOOP
 from aggregator.fetch.reasons import may_pass
@@ -29,9 +29,12 @@ from aggregator.model import PageRecord
 from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.backfill_report import BackfillReport
+from aggregator.utils.store.entries import KeyValueStore, update_entry
 
 INTERRUPTED = "the crawl was stopped; the same command goes on from there"
 OTHER_SITEMAP_PATHS = ("/sitemap_index.xml", "/wp-sitemap.xml")
+UNREAD_KIND = "unread_lists"  # of the entries in the key-value store, one for each site
+MAX_UNREAD_LISTS = 2000  # an entry has room for twice as many hashes
 
 
 class Backfill:
@@ -138,7 +141,7 @@ class Backfill:
         """Ask for another run, but only once for a list whose failure will last, because scripts repeat on request."""
         report, site = self.report, self._spider.name
         lasting = [url for url, reason in report.unread_lists.items() if not may_pass(reason)]
-        report.has_new_unread_list = await asyncio.to_thread(remember_unread_lists, self._run.index, site, lasting)
+        report.has_new_unread_list = await asyncio.to_thread(_remember_unread_lists, self._run.index, site, lasting)
         is_known_failure = bool(lasting) and not report.has_new_unread_list and not report.is_worth_retry
         if not self._counts.sources and not is_known_failure:
             raise BackfillStopped(f"no list could be read; see why with `aggregator sites check {site}`")
@@ -182,3 +185,18 @@ class Backfill:
         while unfinished := [paged_list for paged_list in lists if paged_list.url]:
             await max(unfinished, key=lambda paged_list: paged_list.position).advance()
         return bool(lists) and all(paged_list.has_reached_day for paged_list in lists)
+
+
+def _remember_unread_lists(store: KeyValueStore, site: str, urls: Iterable[str]) -> bool:
+    """Store that these lists could not be read, and return whether one of them is new. Raises IndexUnavailable.
+
+    So each list asks only once for the command to be repeated.
+    """
+    hashes = sorted({hash_link(Link(url)) for url in urls})[:MAX_UNREAD_LISTS]
+    entry = store.get_entry(UNREAD_KIND, site) if hashes else None
+    known = entry.value["hashes"] if entry else []
+    if set(hashes) <= set(known):
+        return False
+    newest_first = list(dict.fromkeys([*hashes, *known]))
+    update_entry(store, UNREAD_KIND, site, lambda _: {"hashes": newest_first[:MAX_UNREAD_LISTS]})
+    return True

@@ -13,8 +13,7 @@ from aggregator.model import ExtractedDate, Page, Story
 from aggregator.pipeline.blame import blame_pipeline, pipeline_name
 from aggregator.pipeline.extraction.reuse import AnalysedStory, ReusableStages, analysis_version
 from aggregator.pipeline.extraction.script_pages import needs_javascript
-from aggregator.pipeline.extraction.selected_notices import ignore_selected_notice
-from aggregator.pipeline.spider_values.applying import apply_values
+from aggregator.pipeline.spider_values.applying import apply_values, ignore_selected_notice
 from aggregator.reading import Reading, headline
 from aggregator.reading.kind.briefs import is_about_somebody
 from aggregator.reading.kind.kinds import drop_short_page
