@@ -48,6 +48,9 @@ class BackupSources:
             part = "people" if path.parent == self._config.people_file.parent else "journal"
             yield from self._walk_tree(f"{part}/{path.name}", path)
         yield from self._walk_tree("digests", self._config.digest_dir)
+        stored_digests = self._config.digest_dir / FOLDER
+        if _resolve(stored_digests) in self._own_parts:  # DIGEST_DIR is the project, so both walks have skipped them
+            yield from self._walk_tree(f"digests/{FOLDER}", stored_digests)
         yield from self._walk_archive()
 
     def add_unreadable(self, path: Path, error: OSError) -> None:

@@ -204,3 +204,25 @@ def test_a_backup_without_modes_is_restored(desk: Desk) -> None:
         del file["mode"]
     (backup.path / "manifest.json").write_text(json.dumps(manifest))
     assert project.is_project(desk.restore(backup))
+
+
+def test_only_its_owner_may_enter_the_folder_of_a_restored_index(desk: Desk) -> None:
+    home = desk.restore(desk.back_up())
+    assert (home / "var" / "index").stat().st_mode & 0o007 == 0
+
+
+def test_the_owner_may_write_to_a_restored_folder_that_was_read_only(desk: Desk) -> None:
+    desk.write("notes/a.txt").parent.chmod(0o550)
+    home = desk.restore(desk.back_up())
+    assert (home / "notes").stat().st_mode & 0o777 == 0o750
+
+
+def test_stored_digests_are_saved_once_and_restored_if_the_project_is_their_folder(desk: Desk) -> None:
+    desk.config = desk.config.model_copy(update={"digest_dir": desk.home})
+    desk.write("written/a.json")
+    backup = desk.back_up()
+    assert [name for name in backup.manifest.files if name.endswith("a.json")] == ["digests/written/a.json"]
+    home = desk.home.with_name("new")
+    restore_project(backup.path, backup.manifest, home)
+    restore(backup.path, backup.manifest, make_config_in(home / "var").model_copy(update={"digest_dir": home}))
+    assert (home / "written" / "a.json").read_text() == "text"
