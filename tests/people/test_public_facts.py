@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from aggregator.people import load
-from aggregator.people.facts import get_facts
+from aggregator.people.facts import PersonFacts, get_facts
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Merge
 from aggregator.people.gazetteer.for_visitors import list_own_ids, restrict_for_visitors
@@ -19,10 +19,17 @@ mara-quill,Mara Quill,Mad Mara,singer,1970,,2,spouse:ivo-rell@2005-
 ivo-rell,Ivo Rell,,actor,1965,,2,
 gil-thorne,Gil Thorne,,actor,1940,,2,spouse:ada-thorne@1970-
 ada-thorne,Ada Thorne,,writer,1945,,2,
+otto-vane,Otto Vane,,actor,1960,,2,spouse:una-brack@1995-2001
+una-brack,Una Brack,,actor,1961,,2,
+eli-marsh,Eli Marsh,,actor,1948,,2,sibling:ada-thorne
+the-bellbuoys,The Bellbuoys,,band,,,2,
 """,
     "wikidata": "id,qid,born,died,links\ngil-thorne,Q901,1940,2019,\n",
     "couples": "name,people\nMarivo,mara-quill; ivo-rell\n",
-    "groups": "id,name,aliases,kind,members\nquills,The Quills,,family,mara-quill; ivo-rell\n",
+    "groups": """id,name,aliases,kind,members
+quills,The Quills,,family,mara-quill; ivo-rell
+the-bellbuoys,The Bellbuoys,,band,mara-quill; ivo-rell
+""",
     "not_people": "name,kind\n",
 }
 MARA = '[[person]]\nname = "Mara Quill"\n'
@@ -103,4 +110,39 @@ def test_a_hidden_person_leaves_no_link_and_no_former_id(load_people, tmp_path):
 def test_visitors_get_the_shipped_couples_and_groups_and_no_others(load_people, text):
     restricted = restrict_for_visitors(load_people(text), frozenset())
     assert [couple.name for couple in restricted.couples] == ["Marivo"]
-    assert [group.name for group in restricted.groups] == ["The Quills"]
+    assert {group.name for group in restricted.groups} == {"The Quills", "The Bellbuoys"}
+
+
+def test_the_operators_band_hides_none_of_the_shipped_groups(load_people):
+    shipped = get_public_facts(load_people(""), "mara-quill", TODAY)
+    gazetteer = load_people(f'[[group]]\nname = "Zorvanauts"\nkind = "band"\n{MEMBERS}')
+    assert get_public_facts(gazetteer, "mara-quill", TODAY) == shipped
+    assert "The Bellbuoys" in [relative.name for relative in shipped.related]
+
+
+def test_a_marriage_that_is_over_stays_former_without_the_death_that_the_operator_has_entered(load_people):
+    gazetteer = load_people('[[person]]\nname = "Otto Vane"\ndied = 2024')
+    statuses = {relative.id: relative.status for relative in get_public_facts(gazetteer, "una-brack", TODAY).related}
+    assert statuses == {"otto-vane": "former"}
+
+
+def test_a_shipped_person_whom_the_operator_has_edited_is_not_one_of_the_operators_own(load_people):
+    assert list_own_ids(load_people(f"{MARA}born = 1947\n{CLIENT}")) == {"emeric-fallow"}
+
+
+def test_a_shipped_death_is_shown_beside_the_operators_other_edits(load_people):
+    gazetteer = load_people('[[person]]\nname = "Gil Thorne"\nborn = 1941')
+    _, spouse = get_public_facts(gazetteer, "ada-thorne", TODAY).related
+    assert (spouse.status, spouse.description) == ("former", "married in 1970, died 2019")
+
+
+def test_the_facts_of_the_operators_own_person_do_not_say_who_has_entered_them(load_people):
+    assert get_public_facts(load_people(CLIENT), "emeric-fallow", TODAY) == PersonFacts()
+
+
+def test_a_death_that_the_operator_has_entered_changes_nothing_about_a_sibling(load_people):
+    shipped = get_public_facts(load_people(""), "ada-thorne", TODAY).related
+    assert (
+        get_public_facts(load_people('[[person]]\nname = "Eli Marsh"\ndied = 2024'), "ada-thorne", TODAY).related
+        == shipped
+    )

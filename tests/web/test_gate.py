@@ -8,6 +8,7 @@ import pytest
 from fastapi.routing import iter_route_contexts
 from starlette.responses import Response
 from starlette.testclient import TestClient
+from starlette.websockets import WebSocketDisconnect
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
@@ -82,6 +83,15 @@ def test_a_new_route_is_closed(client, key):
     client.app.add_api_route("/new", lambda: "news")
     assert is_refusal(client.get("/new"))
     assert client.get("/new", headers=bearer(key)).json() == "news"
+
+
+def test_a_new_websocket_is_closed(client):
+    async def accept(websocket):
+        await websocket.accept()
+
+    client.app.router.add_websocket_route("/new", accept)
+    with pytest.raises(WebSocketDisconnect), client.websocket_connect("/new"):
+        pass
 
 
 @pytest.mark.parametrize("path", ["/celebrities/{}", "/api/v1/celebrities/{}", "/search?celebrity={}"])

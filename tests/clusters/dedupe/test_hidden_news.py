@@ -109,3 +109,14 @@ def test_two_stories_without_headlines_are_told_apart_by_their_openings():
 def test_a_rewrite_needs_a_new_headline_and_a_new_opening_unless_it_has_only_a_headline(title, opening, kind, expected):
     old = StoryText(f"{HOSPITAL[1]}\n\n{BACKGROUND}", HOSPITAL[0])
     assert is_rewrite(StoryText(f"{opening}\n\n{BACKGROUND}", title), old, kind) == expected
+
+
+@pytest.mark.parametrize(
+    ("above", "is_same"),
+    [("The performer waves to a crowd outside a cinema, on a tour of the isles last summer.", True), ("", False)],
+)
+def test_a_headline_may_draw_on_the_whole_text_only_if_the_opening_is_below_a_caption(above, is_same):
+    opening = HOSPITAL[1] if above else "The performer waves to a crowd outside a cinema, on a tour of the isles."
+    story = StoryText(f"{above} {opening}\n\n{BACKGROUND}".strip(), "Merrowick rehearsing a farce about smugglers")
+    other = StoryText(f"{HOSPITAL[1]}\n\n{BACKGROUND}", HOSPITAL[0])
+    assert has_same_news(story, other) == is_same

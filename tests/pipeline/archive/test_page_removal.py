@@ -99,3 +99,15 @@ def test_pages_that_are_compressed_as_one_stay_and_are_reported(tmp_path: Path) 
     path, damage = write_archive(tmp_path, 3), []
     path.write_bytes(content := gzip.compress(gzip.decompress(path.read_bytes())))
     assert (remove_pages(path, is_odd, damage), damage, path.read_bytes()) == (0, [0], content)
+
+
+def test_a_damaged_part_stays_and_is_reported_even_if_all_readable_pages_go(tmp_path: Path) -> None:
+    path = write_archive(tmp_path, 3)
+    _, second, _ = runs.read_records(path)
+    content = bytearray(path.read_bytes())
+    content[second.start : second.start + 2] = b"??"
+    path.write_bytes(content)
+    damage: list[int] = []
+    assert remove_pages(path, lambda _: True, damage) == 2
+    assert damage == [second.start]
+    assert content[second.start : second.end] in path.read_bytes()
