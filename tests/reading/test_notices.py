@@ -37,6 +37,18 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("retraction", "Retraction 4 May 2026: The author has retracted this article."),
     ("retraction", "Editor's note: This story does not meet our standards, and we are retracting it."),
     ("retraction", "The article below has been retracted. An inquiry is pending."),
+    ("retraction", "She has not bought a ferry. This article has been retracted."),
+    ("retraction", "UPDATE: Her lawyer has shown that the note was forged. This story has been retracted."),
+    ("retraction", "Die Angaben haben sich als falsch erwiesen. Dieser Artikel wurde zurückgezogen."),
+    ("retraction", "La actriz no fue detenida. Esta noticia ha sido retirada."),
+    ("retraction", "This story has been withdrawn from the website because it was inaccurate."),
+    ("retraction", "This story has been retracted by the newsroom because its source was not genuine."),
+    ("retraction", "Editor's note: This story has been retracted pending further review."),
+    ("retraction", "Editor's note: This story was subsequently retracted."),
+    ("retraction", "This gallery has been withdrawn."),
+    ("retraction", "Esta matéria foi retirada do ar por conter erros."),
+    ("retraction", "Widerruf: Wir haben behauptet, sie sei verlobt."),
+    ("correction", "An earlier version of this interview misstated her age."),
     ("correction", "We are happy to make clear that she was not there."),
     ("retraction", "Wir ziehen diesen Artikel hiermit zurück."),
     ("retraction", "Hemos decidido retirar este artículo."),
@@ -78,6 +90,21 @@ NON_NOTICES = (
     "Her lawyer told Quay Lantern the story was wrong, and the magazine apologised.",
     "Apology: The singer said sorry to her fans on Monday",
     "We apologise for the delay in this report.",
+    "This item was withdrawn after the auction house got a letter from the estate.",
+    "This piece was withdrawn from the auction.",
+    "The author withdrew this post within hours.",
+    "We will retract the story if she can prove it.",
+    "Sin embargo, esta publicación fue retirada minutos después.",
+    "Cette interview a été retirée par la chaîne.",
+    "Ce post a été retiré par son auteur.",
+    "Questo pezzo è stato ritirato dalla gara.",
+    "Este texto foi retirado do Instagram da cantora.",
+    "Nesta reportagem foi retratada a rotina da atriz.",
+    "Retratação: cantor pede desculpas após briga",
+    "Wir blicken in diesem Artikel auf ihre Karriere zurück.",
+    "Widerruf: Sie können Ihre Einwilligung jederzeit widerrufen.",
+    "The original version of this interview appeared in our June issue.",
+    "This post falsely claimed that she had died.",
     "",
 )
 OUTLET = "The Quay Lantern"
@@ -134,6 +161,22 @@ def test_a_block_quote_counts_only_as_a_labelled_note_that_nobody_introduces(bod
 
 def test_a_paragraph_that_another_introduces_is_a_quotation() -> None:
     assert find_notices(["The magazine wrote on its site:", "We have retracted this story."]) == ()
+
+
+@pytest.mark.parametrize(
+    ("line", "place", "is_notice"),
+    [
+        ("This story has been retracted by Harbour Media.", 0, True),
+        ("This story has been retracted by Harbour Media.", 4, False),
+        ("She was never ill. This story has been retracted.", 4, True),
+        ("She was never ill. This story has been retracted.", 2, False),
+        ("Update: She was never ill. This story has been retracted.", 2, True),
+        ("She was never ill. This article has been retracted.", 2, True),
+    ],
+)
+def test_the_place_of_a_paragraph_tells_which_story_it_means(line, place, is_notice) -> None:
+    body = [*STORY[:place], line, *STORY[place:]]
+    assert bool(find_notices(body, body=body)) == is_notice
 
 
 def test_an_apology_in_the_middle_of_a_story_is_no_notice() -> None:
