@@ -15,6 +15,7 @@ from aggregator.drops import Drop
 from aggregator.model import HEADLINE, Headline, Page
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.pipeline.items.item_adapter import register_item_adapter
 from aggregator.pipeline.items.story_edits import EDITABLE_FIELDS
 from aggregator.pipeline.spider_values.applying import apply_values
 from aggregator.pipeline.spider_values.collecting import collect_values
@@ -80,6 +81,7 @@ def test_the_rest_is_extracted_as_before():
 
 
 def test_an_item_loader_sets_only_what_was_added_to_it():
+    register_item_adapter()  # importing NewsSpider does that for a spider
     loader = ItemLoader(Item.of(PAGE), Selector(text=HTML))
     loader.add_css("title", "h1::text")
     item = collect_values(loader.load_item(), pytest.fail)
