@@ -127,6 +127,7 @@ def _restore(path: Path, manifest: backups.Manifest) -> tuple[str, ...]:
         stories = backups.restore(path, manifest, Config.load(), progress)
     print_message(f"restored; check it with `aggregator doctor`. {_describe_index(manifest, stories)}")
     print_message("if you have undone a takedown since the backup, run `aggregator forget --undo` again first")
+    print_message("repeat the changes to spiders, and each `aggregator replay --reselect`, made since the backup")
     print_message("if a later archive has survived, add its files to ARCHIVE_DIR, and run `aggregator replay --all`")
     print_message("before you start the scheduler, repeat the takedowns and corrections made since the backup")
     print_message(

@@ -9,6 +9,7 @@ from shutil import copyfileobj
 from aggregator.errors import ArchiveFull
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.packing import RecordLocation, locate_records, pack_files
+from aggregator.pipeline.archive.repeated_pages import remove_repeated_pages
 from aggregator.pipeline.archive.rewriting import COMPACTION_SUFFIX, delete_leftovers, write_atomically
 from aggregator.pipeline.archive.runs import DONE
 from aggregator.utils.batches import group_by_size
@@ -28,11 +29,13 @@ def compact(folder: Path, now: datetime, *, pack: bool = False) -> tuple[int, in
     file_counts: list[int] = []
     failures = []
     files = runs.list_files(folder, DONE)
-    for (day, is_packed), paths in groupby(files, lambda path: (runs.run_day(path), runs.is_packed(path))):
-        if is_packed or not day.isdigit() or day >= cutoff:
+    for day, day_paths in groupby(files, runs.run_day):
+        if not day.isdigit() or day >= cutoff:
             continue
         try:
-            file_counts.extend(_compact_day(paths, pack))
+            for is_packed, paths in groupby(remove_repeated_pages(folder, day_paths), runs.is_packed):
+                if not is_packed:
+                    file_counts.extend(_compact_day(paths, pack))
         except FileNotFoundError:  # deleted by another process; the next compaction does the rest
             continue
         except OSError as error:
@@ -71,7 +74,7 @@ def _split_at_damage(paths: list[Path]) -> list[dict[Path, list[RecordLocation]]
 def _concatenate(paths: list[Path]) -> None:
     """Append all files to the first, which works because every record is a separate gzip member.
 
-    The others are deleted only after the result is complete. A crash may leave pages twice, which does no harm.
+    The others are deleted only after the result is complete. If a crash leaves them, the next compaction does that.
     """
     with write_atomically(paths[0], COMPACTION_SUFFIX) as merged:
         for path in paths:

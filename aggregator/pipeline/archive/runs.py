@@ -18,6 +18,7 @@ from aggregator.pipeline.archive import packed
 from aggregator.pipeline.archive.record_format import (
     DAMAGE_ERRORS,
     GZIP_START,
+    find_record_id,
     parse_pages,
     read_gzip_members,
     serialise_page,
@@ -36,6 +37,7 @@ class ArchivedPage:
     """error: why the page was quarantined, if it was. run: the one that wrote it, or the first of a merged file.
 
     start, end: the byte offsets of its record in a gzip file. In a packed file they count records.
+    id: the WARC-Record-ID, which every copy of the record has too.
     """
 
     page: Page
@@ -43,6 +45,7 @@ class ArchivedPage:
     start: int
     end: int
     run: str = ""
+    id: str = ""
 
 
 class ArchiveWriter:
@@ -216,7 +219,7 @@ def read_records(
         rows = [row for row in reader.rows if offset <= row.position < stop]
         for row, data in reader.read(rows) if any_order else reader.read_in_order(rows):
             for page, error in parse_pages(data):
-                yield ArchivedPage(page, error, row.position, row.position + 1, row.run)
+                yield ArchivedPage(page, error, row.position, row.position + 1, row.run, find_record_id(data))
         damage += reader.damage
 
 
@@ -225,7 +228,8 @@ def _read_gzip_records(file: BinaryIO, run: str, offset: int, stop: int, damage:
         file.seek(offset)
         try:
             for start, end, data in read_gzip_members(file, stop):
-                yield from (ArchivedPage(page, error, start, end, run) for page, error in parse_pages(data))
+                record_id = find_record_id(data)
+                yield from (ArchivedPage(page, error, start, end, run, record_id) for page, error in parse_pages(data))
                 offset = end
             return
         except DAMAGE_ERRORS as error:

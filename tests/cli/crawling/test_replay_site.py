@@ -1,16 +1,20 @@
 """`aggregator replay --site`, with and without `--reselect`."""
 
-from datetime import UTC, datetime
+import shutil
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from aggregator.model import Page
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.archive.runs import ArchiveWriter
+from aggregator.pipeline.archive.compaction import compact
+from aggregator.pipeline.archive.runs import DONE, ArchiveWriter
 from tests.support.articles import make_article_html
 from tests.support.project import Project
 
 FETCHED = datetime(2026, 11, 23, 9, tzinfo=UTC)
+HOUR = timedelta(hours=1)
 URL = "https://quay.example/news/zora-quill-opens-a-bakery"
 FEEDS = ("https://quay.example/feed",)
 SELECTOR = "\n    def edit_item(self, item, response):\n        item['authors'] = {}\n"
@@ -63,6 +67,22 @@ def test_a_dry_run_shows_what_the_real_one_does(project):
     assert (read_archive(project), project.stories()) == (archive, {})
     assert replay(project, "--site", "quay", "--reselect").status == 0
     assert [story.authors for story in project.stories().values()] == [("Ines Calloway",)]
+
+
+def test_a_repair_survives_if_the_archive_is_copied_over_a_restored_one(project, tmp_path):
+    page, _ = runs.read_pages(*runs.list_files(project.archive, DONE))
+    with ArchiveWriter(project.archive) as writer:
+        writer.write(replace(page, fetched=FETCHED + HOUR))
+    writer.path.rename(writer.path.with_name("20261123T100000Z-0.warc.gz"))
+    backup = shutil.copytree(project.archive, tmp_path / "backup")
+    extend_spider(project, SELECTOR.format("'Ines Calloway'"))
+    replay(project, "--site", "quay", "--reselect")
+    compact(project.archive, FETCHED + 100 * HOUR, pack=True)
+    repaired = read_archive(project)
+    shutil.copytree(backup, project.archive, dirs_exist_ok=True)
+    assert replay(project, "--all").status == 0
+    assert [story.authors for story in project.stories().values() if story.site == "quay"] == [("Ines Calloway",)]
+    assert read_archive(project) == repaired
 
 
 def test_a_selector_that_raises_an_error_needs_attention(project):
