@@ -25,6 +25,7 @@ from aggregator.model import Fetch, Page, Revision, Story
 from aggregator.pipeline.archive.archived_pages import find_story_page
 from aggregator.pipeline.batch import Batch
 from aggregator.pipeline.edits.author_check import keep_stored_authors
+from aggregator.pipeline.edits.cut_check import mark_printed_cuts
 from aggregator.pipeline.edits.date_check import keep_stored_date
 from aggregator.pipeline.edits.entry_check import recognise_earlier_texts
 from aggregator.pipeline.edits.misread_check import keep_printed_text
@@ -93,7 +94,8 @@ class EditChecker:
             return checked
         checked = await keep_stored_date(stored, checked, item.page, self._pool)
         checked = await keep_stored_authors(stored, checked, item.page, self._pool, self._archive_dir)
-        return await mark_selector_changes(stored, replace(item, story=checked), self._pool, self._archive_dir)
+        checked = await mark_selector_changes(stored, replace(item, story=checked), self._pool, self._archive_dir)
+        return await mark_printed_cuts(stored, replace(item, story=checked), self._pool, self._archive_dir)
 
     async def _compare(self, stored: Story, item: Item) -> Story:
         """Return what `check` does, but without regard to the spider's selectors."""

@@ -28,13 +28,19 @@ def read_with_earlier_text(
     printed = comparison_key(visible_text(Reading.open(page).body))
     if not _prints_missing_text(printed, earlier_body, story.body):
         return story
-    body = _confirm_loss(pipeline, earlier_page, page) if earlier_page else earlier_body
+    body = _confirm_loss(pipeline, earlier_page, page, story.body) if earlier_page else earlier_body
     if not body:
         return story
     restored = _read(pipeline, page, {**page.spider_values, "body": _restore_body(body, story, printed)})
     if restored is None:
         return story
     return record_misread(replace(restored, body_doubt=MISREAD), is_misread=True)
+
+
+def prints_deleted_text(earlier_body: str, body: str, page: Page) -> bool:
+    """Return whether a body lacks something of an earlier one, and its page still prints nearly all of that."""
+    printed = comparison_key(visible_text(Reading.open(page).body))
+    return _prints_missing_text(printed, earlier_body, body)
 
 
 def _prints_missing_text(printed: str, earlier_body: str, body: str) -> bool:
@@ -44,12 +50,39 @@ def _prints_missing_text(printed: str, earlier_body: str, body: str) -> bool:
     return bool(missing) and _count_found(missing, printed) >= MIN_PRINTED_SHARE * len(missing)
 
 
-def _confirm_loss(pipeline: ReadPipeline, earlier_page: Page, page: Page) -> str:
-    """Return today's text of the earlier page. It is empty if the loss comes from a selector or our own extraction."""
+def _confirm_loss(pipeline: ReadPipeline, earlier_page: Page, page: Page, body: str) -> str:
+    """Return today's text of the earlier page. It is empty if a selector or our extraction changed, and not the page.
+
+    body: what was read from the later page.
+    """
+    selected_body = str(earlier_page.spider_values.get("body") or "")
+    if is_much_shorter(body, selected_body) and _has_moved(earlier_page, page, selected_body, body):
+        return selected_body
     before, after = _read(pipeline, earlier_page, {}), _read(pipeline, page, {})
     if before is None or not is_much_shorter(after.body if after else "", before.body):
         return ""
-    return str(earlier_page.spider_values.get("body") or before.body)
+    return selected_body or before.body
+
+
+def _has_moved(earlier_page: Page, page: Page, earlier_body: str, body: str) -> bool:
+    """Return whether most of what a body lacks is now in other markup, where an unchanged selector may miss it."""
+    earlier_key, key = comparison_key(earlier_body), comparison_key(body)
+    missing = {(path, text) for path, text in _locate_texts(earlier_page) if text in earlier_key and text not in key}
+    moved = missing - _locate_texts(page)
+    return len(moved) > len(missing) / 2
+
+
+def _locate_texts(page: Page) -> set[tuple[str, str]]:
+    """Return the path, as tags and classes, and the comparison key of each element that has a text of its own."""
+    located = set()
+    for element in Reading.open(page).body.xpath(".//*[text()[normalize-space()]]"):
+        # The classes of <html> and <body> are left out, because they change without a redesign.
+        nodes = element.xpath("ancestor-or-self::*[ancestor::body]")
+        path = "/".join(f"{node.tag}.{node.get('class', '')}" for node in nodes)
+        text = comparison_key(visible_text(element))
+        if len(text) >= PIECE_CHARS:
+            located.add((path, text))
+    return located
 
 
 def _restore_body(earlier_body: str, story: Story, printed: str) -> str:

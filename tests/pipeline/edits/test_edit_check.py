@@ -45,6 +45,9 @@ class FakeReader:
             self._extract(page.body.decode()),
         )
 
+    async def prints_deleted_text(self, page: Page, earlier_body: str, body: str) -> bool:
+        return False  # these pages print nothing but their text
+
 
 def with_body(extracted: Story, body: str) -> Story:
     return replace(extracted, body=body, text_hash=body)

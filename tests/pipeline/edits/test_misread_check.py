@@ -5,9 +5,11 @@ import shutil
 import pytest
 
 from aggregator.clusters.dedupe.originals import is_false_duplicate
+from aggregator.operations.reselecting.reselector import reselect_pages
 from aggregator.pipeline import run_pages
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.edits import edit_check
+from aggregator.pipeline.reprocess.site_period import SitePeriod
 from aggregator.revisions.marks import story_marks
 from aggregator.runs import replay
 from tests.support import inline_crawl
@@ -170,12 +172,16 @@ def test_a_story_that_an_earlier_release_has_cut_is_repaired(history, paragraphs
     async def keep_nothing(stored, new, *arguments):
         return new
 
+    async def mark_nothing(stored, item, *arguments):
+        return item.read
+
     whole = crawl(history)
     history.outlet.moved = paragraphs[1:]
     paragraphs.insert(0, DENIAL)
     with pytest.MonkeyPatch.context() as patch:
         for module in (run_pages, edit_check):
             patch.setattr(module, "keep_printed_text", keep_nothing)
+        patch.setattr(edit_check, "mark_printed_cuts", mark_nothing)
         crawl(history)
         assert [edit.kind for edit in crawl(history).edits] == ["silent"]
     for story in (repair(history), repair(history)):
@@ -198,3 +204,66 @@ def test_a_selected_story_under_a_similar_headline_is_still_a_duplicate(history)
     history.outlet.copy(history.outlet.posts[0])
     crawl(history, select_all)
     assert sum(bool(story.duplicate_of) for story in history.stories()) == 1
+
+
+def select_paragraphs(item, response):
+    item["body"] = response.css("article p::text").getall()
+
+
+def select_ends(item, response):
+    first, *_, last = response.css("article p::text, article div::text").getall()
+    item["body"] = [first, last]
+
+
+def turn_into_divs(history, monkeypatch, paragraphs):
+    """Redesign the page so that extraction still finds these paragraphs, but `select_paragraphs` doesn't."""
+    respond = history.outlet.respond
+
+    def respond_with_divs(url):
+        status, url, page = respond(url)
+        for paragraph in paragraphs:
+            page = page.replace(f"<p>{paragraph}</p>", f"<div>{paragraph}</div>")
+        return status, url, page
+
+    monkeypatch.setattr(history.outlet, "respond", respond_with_divs)
+
+
+@pytest.mark.parametrize("lost", [slice(1, None), slice(1, -1)])
+def test_a_redesign_that_breaks_only_the_selector_is_a_misreading(history, paragraphs, monkeypatch, lost):
+    whole = crawl(history, select_paragraphs)
+    turn_into_divs(history, monkeypatch, paragraphs[lost])
+    for story in (crawl(history, select_paragraphs), replay_all(history)):
+        assert (story.body, story.body_doubt, story.edits) == (whole.body, "misread", ())
+
+
+def test_a_selector_that_is_narrowed_on_purpose_is_no_misreading(history, paragraphs):
+    crawl(history, select_paragraphs)
+    story = crawl(history, select_ends)
+    assert (story.body, story.body_doubt) == (f"{paragraphs[0]}\n\n{paragraphs[-1]}", "")
+
+
+def test_reselecting_applies_a_selector_that_was_narrowed_during_a_redesign(history, paragraphs, monkeypatch):
+    crawl(history, select_paragraphs)
+    turn_into_divs(history, monkeypatch, paragraphs[1:-1])
+    assert crawl(history, select_ends).body_doubt == "misread"
+    reselect_pages(history.config, SitePeriod("quay"), select_ends)
+    story = replay_all(history)
+    assert (story.body, story.body_doubt, story.edits) == (f"{paragraphs[0]}\n\n{paragraphs[-1]}", "", ())
+
+
+@pytest.mark.parametrize("edit_item", [None, select_paragraphs])
+def test_a_small_cut_that_the_page_still_prints_is_unverified(history, paragraphs, edit_item):
+    crawl(history, edit_item)
+    history.outlet.moved = paragraphs[-1:]
+    for story in (crawl(history, edit_item), crawl(history, edit_item), replay_all(history), *history.rebuild()):
+        assert (story.body, story.body_doubt) == ("\n\n".join(paragraphs[:-1]), "")
+        assert [edit.kind for edit in story.edits] == ["unverified"]
+
+
+def test_a_real_small_cut_is_silent_even_after_one_that_is_still_printed(history, paragraphs):
+    crawl(history)
+    history.outlet.moved = paragraphs[-1:]
+    crawl(history)
+    del paragraphs[-2]
+    for story in (crawl(history), replay_all(history)):
+        assert [edit.kind for edit in story.edits] == ["unverified", "silent"]
