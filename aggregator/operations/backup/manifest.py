@@ -2,7 +2,6 @@
 
 import hashlib
 import json
-import os
 import sqlite3
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -89,11 +88,8 @@ class Manifest:
         return DATABASE_PATH in self.files
 
     def write(self, folder: Path) -> None:
-        """Write the manifest and flush it to disk."""
-        with (folder / MANIFEST_NAME).open("w", encoding="utf-8") as file:
-            json.dump(to_dict(self), file, indent=1)
-            file.flush()
-            os.fsync(file.fileno())
+        """Write the manifest into the folder of a backup."""
+        (folder / MANIFEST_NAME).write_text(json.dumps(to_dict(self), indent=1), encoding="utf-8")
 
     def files_under(self, name: str) -> Iterator[str]:
         """The paths of the files in one top-level folder of the backup."""
