@@ -6,10 +6,12 @@ import pytest
 
 from aggregator.clusters.dedupe.originals import is_false_duplicate
 from aggregator.clusters.dedupe.shared_notices import as_selected_story, may_share_notice
-from aggregator.clusters.same_news import StoryText, has_same_news, is_rewrite
+from aggregator.clusters.same_news import StoryText, adds_news, has_same_news, is_rewrite
 from aggregator.model import HEADLINE, SPIDER, Correction, Fetch
 from tests.support.backends import put_and_group
 from tests.support.follow_ups import BACKGROUND, DEATH, HOSPITAL, make_report, retract, take_down
+
+CAPTION = "The performer waves to a crowd outside a cinema in a picture that was taken last summer, on a tour."
 
 
 def group_in_turn(index, *stories):
@@ -102,6 +104,7 @@ def test_two_stories_without_headlines_are_told_apart_by_their_openings():
         (*DEATH, "story", True),
         (HOSPITAL[0], DEATH[1], "story", False),
         (DEATH[0], HOSPITAL[1], "story", False),
+        ("Merrowick is in hospital", HOSPITAL[1].replace("today", "on Friday"), "story", False),
         (DEATH[0], HOSPITAL[1], HEADLINE, True),
         ("Odalys Merrowick is in hospital after a tumble", HOSPITAL[1], HEADLINE, False),
     ],
@@ -112,11 +115,14 @@ def test_a_rewrite_needs_a_new_headline_and_a_new_opening_unless_it_has_only_a_h
 
 
 @pytest.mark.parametrize(
-    ("above", "is_same"),
-    [("The performer waves to a crowd outside a cinema, on a tour of the isles last summer.", True), ("", False)],
+    ("below", "adds"), [(HOSPITAL[1], False), (f"{CAPTION} {CAPTION}", True)], ids=["caption", "own opening"]
 )
-def test_a_headline_may_draw_on_the_whole_text_only_if_the_opening_is_below_a_caption(above, is_same):
-    opening = HOSPITAL[1] if above else "The performer waves to a crowd outside a cinema, on a tour of the isles."
-    story = StoryText(f"{above} {opening}\n\n{BACKGROUND}".strip(), "Merrowick rehearsing a farce about smugglers")
-    other = StoryText(f"{HOSPITAL[1]}\n\n{BACKGROUND}", HOSPITAL[0])
-    assert has_same_news(story, other) == is_same
+def test_a_headline_may_draw_on_the_whole_text_of_another_only_if_its_opening_is_below_a_caption(below, adds):
+    rest = f"{BACKGROUND}\n\n{BACKGROUND}\n\nShe owns a lighthouse."  # its end is below the lead
+    story = StoryText(f"{CAPTION} {below}\n\n{rest}", "Merrowick owns a lighthouse")
+    assert adds_news(story, StoryText(f"{HOSPITAL[1]}\n\n{rest}", HOSPITAL[0])) == adds
+
+
+def test_a_headline_with_no_new_word_adds_nothing_above_another_opening():
+    story = StoryText(f"{CAPTION} {CAPTION}\n\n{BACKGROUND}", "Merrowick in hospital")
+    assert not adds_news(story, StoryText(f"{HOSPITAL[1]}\n\n{BACKGROUND}", HOSPITAL[0]))

@@ -111,3 +111,11 @@ def test_a_damaged_part_stays_and_is_reported_even_if_all_readable_pages_go(tmp_
     assert remove_pages(path, lambda _: True, damage) == 2
     assert damage == [second.start]
     assert content[second.start : second.end] in path.read_bytes()
+
+
+def test_a_last_page_that_is_cut_off_does_not_hide_earlier_damage(tmp_path: Path) -> None:
+    path = write_archive(tmp_path, 3)
+    path.write_bytes(b"??" + path.read_bytes()[2:-10])
+    damage: list[int] = []
+    remove_pages(path, match_nothing, damage)
+    assert 0 in damage

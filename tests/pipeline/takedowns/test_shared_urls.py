@@ -84,3 +84,10 @@ def test_a_repeat_finds_the_story_that_a_crawl_has_stored_again_at_a_shared_url(
     for fetched, expected in ((LATER.fetched, {LATER.id}), (day(0), set())):
         repeat = replace(TAKEDOWN, shared=SharedUrls({OLD_URL: False}, (fetched,)))
         assert find_target(index, repeat).stories == expected
+
+
+def test_a_story_that_has_left_the_index_is_still_known_by_the_id_in_the_page_log(index):
+    index.put_pages([PageRecord(url, MOVED.site, day(0), story=MOVED.id) for url in (OLD_URL, NEW_URL)])
+    target = find_target(index, TAKEDOWN)
+    assert target.covers_story(MOVED.id, "")
+    assert target.urls == {OLD_URL, NEW_URL}
