@@ -52,6 +52,6 @@ def test_extracted_text_contains_only_text_from_the_page(markup: str) -> None:
     words = "".join("".join(tree.itertext()).split())
     assert all(
         cell in words
-        for line in region.extract_region(tree)[0]
+        for line in region.extract_region(tree)
         for cell in "".join(line.split()).removeprefix("-").split("|")
     )

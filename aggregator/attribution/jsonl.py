@@ -13,17 +13,10 @@ from aggregator.utils.jsonlines import Line
 Labeller = Callable[[str, str, Sequence[Attribution]], tuple[Evidence | None, Claim]]
 
 
-def attribute_lines(
-    file: BinaryIO,
-    attributor: Attributor,
-    judge: Callable[[str, str], Claim] | None = None,
-    *,
-    labeller: Labeller | None = None,
-) -> Iterator[str]:
+def attribute_lines(file: BinaryIO, attributor: Attributor, *, labeller: Labeller | None = None) -> Iterator[str]:
     """Yield a line {id, attributions} for each line {id, title, text, url?}, in order. Offsets are in characters.
 
     labeller: such as `aggregator.claims.label_text`. It adds status, basis, denied, label, sentence and speaker.
-    judge: such as `aggregator.claims.main_claim`. It adds only status, basis and denied.
     An invalid line gives {id, line, error} and doesn't stop the others. Its id is null if it has none.
     """
     for line in jsonlines.load(file):
@@ -39,8 +32,6 @@ def attribute_lines(
         if labeller is not None:
             evidence, claim = labeller(title, text, credits)
             result |= _claim_fields(claim) | _evidence_fields(evidence)
-        elif judge is not None:
-            result |= _claim_fields(judge(title, text))
         yield jsonlines.dump(result)
 
 

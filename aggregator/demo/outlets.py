@@ -18,12 +18,11 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
-from datetime import UTC, datetime, timedelta
+from dataclasses import dataclass
+from datetime import UTC, datetime
 from email.utils import format_datetime, parsedate_to_datetime
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from types import TracebackType
 from typing import Final, Self
 
 from aggregator.demo import dispatch, farandula, glimmer, scoopster
@@ -82,21 +81,6 @@ class DemoOutlets:
         (server,) = (server for server in self._servers if server.outlet == outlet)
         return tuple(server.resources.values())
 
-    def revise(self, outlet: str, path: str, old: str, new: str) -> None:
-        """Change a text on a page while it is served, as an editor would. Its ETag and Last-Modified change, too.
-
-        Raises BadInput if the page does not have the old text.
-        """
-        (server,) = (server for server in self._servers if server.outlet == outlet)
-        page = server.resources[path]
-        encoding = "utf-8" if "utf-8" in page.content_type else "windows-1252"
-        body = page.body.replace(old.encode(encoding), new.encode(encoding))
-        if body == page.body:
-            raise BadInput(
-                f"{self.url(outlet, path)}: the page does not contain {old!r}; pass text that is on the page"
-            )
-        server.resources[path] = replace(page, body=body, modified=page.modified + timedelta(minutes=1))
-
     def __enter__(self) -> Self:
         drafts = read_drafts(self._now)
         try:
@@ -114,9 +98,7 @@ class DemoOutlets:
             raise
         return self
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    def __exit__(self, *exc_info: object) -> None:
         self._close()
 
     def _close(self) -> None:

@@ -29,9 +29,10 @@ def test_each_line_gets_its_attributions(attributor: Attributor) -> None:
 
 def test_the_main_claim_is_included_if_a_labeller_is_given(attributor: Attributor) -> None:
     line = json.dumps({"id": 7, "title": "It rained"}).encode()
-    (result,) = attribute_lines(io.BytesIO(line), attributor, lambda title, text: Claim("denied", "none", "own_word"))
+    claim = Claim("denied", "none", "own_word")
+    (result,) = attribute_lines(io.BytesIO(line), attributor, labeller=lambda title, text, credits: (None, claim))
     expected = {"id": 7, "attributions": [], "status": "denied", "basis": "none", "denied": "own_word"}
-    assert json.loads(result) == expected
+    assert json.loads(result) == expected | {"label": None, "sentence": None, "speaker": None}
 
 
 def test_a_bad_line_is_reported_by_number_and_processing_continues(attributor: Attributor) -> None:

@@ -11,7 +11,7 @@ import pytest
 from aggregator.demo.outlets import SITE_RENDERERS, DemoOutlets
 from aggregator.demo.rendering import OutletRenderer, Resource
 from aggregator.errors import BadInput
-from tests.support.demo_client import NOW, fetch, fetch_text
+from tests.support.demo_client import NOW, fetch
 from tests.support.ports import find_free_ports
 
 
@@ -89,27 +89,6 @@ def test_a_validator_that_does_not_match_returns_the_page(outlets: DemoOutlets, 
     response, body = fetch(outlets, "glimmer", "/feed/", headers)
     assert response.status == 200
     assert b"<rss" in body
-
-
-@pytest.mark.parametrize(
-    ("outlet", "path", "old", "new"),
-    [
-        ("glimmer", "/celebrity/gideon-prywell-closes-tern/", "forty seats", "forty-one seats"),
-        ("farandula", "/famosos/lucia-penarrosa-burro-ramiro-adopta.html", "«Padrino»", "«¡Padrino!»"),
-    ],
-)
-def test_a_revised_page_no_longer_matches_old_validators(outlet: str, path: str, old: str, new: str) -> None:
-    with DemoOutlets(NOW) as outlets:
-        before = fetch(outlets, outlet, path)[0].headers
-        outlets.revise(outlet, path, old, new)
-        for validators in ({"If-None-Match": before["ETag"]}, {"If-Modified-Since": before["Last-Modified"]}):
-            response, _ = fetch(outlets, outlet, path, validators)
-            assert response.status == 200
-        page = fetch_text(outlets, outlet, path)
-        assert new in page
-        assert old not in page
-        with pytest.raises(BadInput, match="does not contain"):
-            outlets.revise(outlet, path, old, new)
 
 
 def test_head_returns_only_the_headers(outlets: DemoOutlets) -> None:

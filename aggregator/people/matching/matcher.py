@@ -26,17 +26,13 @@ class Matcher:
     takes per word, but takes 0.07 s to build.
     """
 
-    def __init__(
-        self, names: Collection[str] = (), forms: Mapping[str, str] | None = None, *, has_possessives: bool = False
-    ) -> None:
+    def __init__(self, names: Collection[str] = (), forms: Mapping[str, str] | None = None) -> None:
         """Names that differ only in case, accents or punctuation are treated as one.
 
         forms: the result of `map_variants(names)`, if the caller already has it.
-        has_possessives: also match a multi-word name before a possessive "s" without an apostrophe ("Al Fenns dog").
         """
         forms = map_variants(names) if forms is None else forms
         self._name_by_form = forms
-        self._has_possessives = has_possessives
         self._first_words: set[str] = set()
         # For the first two words of longer names: the largest number of spaces in the rest of such a name.
         self._max_extra_spaces: dict[str, int] = {}
@@ -87,8 +83,6 @@ class Matcher:
             if two_words in name_by_form or two_words in max_extra_spaces:
                 extra_spaces = max_extra_spaces.get(two_words, 0)
                 hits.extend(self._find_multi_word(text.words, start, start + len(two_words), extra_spaces))
-            elif next_word[-1:] == "s" and self._is_possessive(two_words):
-                hits.append(NameHit(start, start + len(two_words) - 1, name_by_form[two_words[:-1]]))
         return hits
 
     def _find_multi_word(self, words: str, start: int, end: int, extra_spaces: int) -> Iterator[NameHit]:
@@ -97,16 +91,9 @@ class Matcher:
             phrase = words[start:end]
             if phrase in self._name_by_form:
                 yield NameHit(start, end, self._name_by_form[phrase])
-            elif phrase[-1:] == "s" and self._is_possessive(phrase):
-                yield NameHit(start, end - 1, self._name_by_form[phrase[:-1]])
             end = words.find(" ", end + 1)
             if end < 0:
                 return
-
-    def _is_possessive(self, phrase: str) -> bool:
-        """Whether a phrase that ends in "s" is a name plus that letter. "The Moles" is a plural, not "The Mole's"."""
-        is_name = self._has_possessives and phrase[:-1] in self._name_by_form
-        return is_name and phrase.partition(" ")[0] not in FUNCTION_WORDS
 
 
 def remove_overlaps(hits: Sequence[NameHit]) -> tuple[NameHit, ...]:

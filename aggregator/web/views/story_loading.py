@@ -63,12 +63,10 @@ def story_summary(context: AppContext, key: str | None) -> StorySummary | None:
     return serialize_hit(Hit(story, 0.0)) if story and not story.is_hidden else None
 
 
-def newest_stories(
-    context: AppContext, query: Node, limit: int, after: str | None = None, *, is_by_event: bool = False
-) -> StoryPage:
-    """The newest matching stories, without duplicates. is_by_event: return one story per event."""
+def newest_stories(context: AppContext, query: Node, limit: int, after: str | None = None) -> StoryPage:
+    """The newest matching stories, without duplicates."""
     search = Search(query, "newest", limit, after or None)
-    return serialize_results(context.searcher.find(SearchRequest("", search, is_by_event=is_by_event)))
+    return serialize_results(context.searcher.find(SearchRequest("", search, is_by_event=False)))
 
 
 def facet_counts(context: AppContext, result: IndexResponse) -> dict[str, tuple[FacetCount, ...]]:

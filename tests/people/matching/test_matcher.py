@@ -38,11 +38,6 @@ def test_every_spelling_of_initials_matches_every_other(name: str, text: str) ->
     assert find_matches([name], f"Then {text} spoke") == [text]
 
 
-def test_a_possessive_without_an_apostrophe_matches_only_multi_word_names() -> None:
-    matcher = Matcher(["Al Fenn", "Tarn", "The Mole"], has_possessives=True)
-    assert [hit.name for hit in matcher.hits(fold("Al Fenns dog, Tarns cat and The Moles"))] == ["al fenn"]
-
-
 def test_a_name_of_initials_alone_needs_its_stops() -> None:
     assert find_matches(["H.I.S."], "his and H.I.S. alike") == ["H.I.S"]
 
