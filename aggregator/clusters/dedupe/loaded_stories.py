@@ -108,9 +108,7 @@ class LoadedStories:
 
         When an original changes, its duplicates must be compared with it again.
         """
-        related_ids: list[str] = []
-        for story in stories:
-            related_ids += self._related_ids(assignment_of(story), story.thread)
+        related_ids = [*self._related_ids(assignment_of(story), story.thread) for story in stories]
         self._load(related_ids)
 
         ids = {story.id for story in stories}

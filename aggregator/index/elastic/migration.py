@@ -207,9 +207,7 @@ class Migration:
         for reindexer in reindexers:
             reindexer.finish()
         self._block_writes(lock, lock.progress.new.values())
-        actions = []
-        for section, index in old.items():
-            actions += self._alias_actions(section, index, lock.progress.new[index])
+        actions = [*self._alias_actions(section, index, lock.progress.new[index]) for section, index in old.items()]
         with self._server.client() as client:
             client.indices.update_aliases(actions=actions)
 
