@@ -5,7 +5,7 @@ from functools import partial
 
 from aggregator.index.base import Index, Search, ValueBucket
 from aggregator.index.prefetch import prefetching
-from aggregator.index.query.nodes import Exact, Node, Not, all_of, any_of
+from aggregator.index.query.nodes import Exact, Node, Not, all_of, any_of, match_events
 from aggregator.index.query.states import COPY
 from aggregator.model import Story
 
@@ -19,7 +19,7 @@ def find_events(index: Index, query: Node, ids: Collection[str]) -> Sequence[Val
     """Return those of these events that have a matching story."""
     if not ids:
         return ()
-    in_events = any_of(Exact("cluster", id) for id in sorted(ids))
+    in_events = match_events(sorted(ids))
     return index.top_values(all_of(query, in_events), "cluster", len(ids))
 
 

@@ -28,7 +28,7 @@ from aggregator.digest.contents.quotes import choose_quote, summarise_event
 from aggregator.digest.selection import DayStories
 from aggregator.happenings.detect import with_english_topics
 from aggregator.index.base import Index
-from aggregator.index.query.nodes import And, Between, Exact, any_of
+from aggregator.index.query.nodes import And, Between, Exact, match_events
 from aggregator.index.query.visibility import NOT_HISTORY
 from aggregator.model import Story
 from aggregator.search.headlines.member import Member
@@ -248,8 +248,7 @@ def load_denials(index: Index, day: DayStories, clusters: Collection[str]) -> Ma
     """Return each cluster's denials up to the end of the day, also those that the digest's query doesn't match."""
     if not clusters:
         return {}
-    in_clusters = any_of(Exact("cluster", id) for id in clusters)
-    query = And((in_clusters, Exact("is", "denied"), NOT_HISTORY))
+    query = And((match_events(clusters), Exact("is", "denied"), NOT_HISTORY))
     denials: dict[str, list[Story]] = {id: [] for id in clusters}
     for story in add_stored_publishers(index, index.scan(query)):
         if story.cluster in denials and story.time < day.end:

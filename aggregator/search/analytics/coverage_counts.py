@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from aggregator.index.base import ClusterBucket, Index
-from aggregator.index.query.nodes import Exact, any_of
+from aggregator.index.query.nodes import match_events
 from aggregator.model import Story
 from aggregator.utils.counts import pluralize
 
@@ -13,7 +13,7 @@ def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterB
     clusters = {story.cluster for story in stories if story.cluster}
     if not clusters:
         return {}
-    buckets = index.top_clusters(any_of(Exact("cluster", cluster) for cluster in sorted(clusters)), len(clusters))
+    buckets = index.top_clusters(match_events(sorted(clusters)), len(clusters))
     return {bucket.cluster: bucket for bucket in buckets}
 
 

@@ -13,7 +13,7 @@ from aggregator.index import Hit, Index, IndexResponse, Search
 from aggregator.index.base import SortKey
 from aggregator.index.cursor import decode_cursor, encode_cursor
 from aggregator.index.highlight import highlight_hit
-from aggregator.index.query.nodes import And, Exact, Not, any_of, wanted_values
+from aggregator.index.query.nodes import And, Not, match_events, wanted_values
 from aggregator.search.ranking.current import MAX_LEAD_GAP
 from aggregator.search.ranking.describe import latest_account
 
@@ -171,7 +171,7 @@ class EventCollapser:
         """Return a query for the stories after those already read, without the events already found."""
         query = self._search.query
         if self._is_by_event and (found := {*draft.events, *draft.repeated}):
-            query = And((query, Not(any_of(Exact("cluster", event) for event in sorted(found)))))
+            query = And((query, Not(match_events(sorted(found)))))
         limit = wanted + min(wanted, MAX_EXTRA_HITS)
         free_places = draft.limit - len(draft.events)
         search = replace(self._search, query=query, limit=limit, lookahead=limit - free_places, highlighted=False)

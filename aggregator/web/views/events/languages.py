@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from aggregator.index import Hit
 from aggregator.index.base import MAX_BUCKETS
-from aggregator.index.query.nodes import Exact, all_of, any_of
+from aggregator.index.query.nodes import Exact, all_of, match_events
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.reader import is_foreign
 from aggregator.web.context import AppContext
@@ -37,7 +37,7 @@ def in_language(
         pending -= {id for id in pending if by_id[id].story.language == language}
         if not pending:
             break
-        query = all_of(any_of(Exact("cluster", id) for id in sorted(pending)), Exact("language", language))
+        query = all_of(match_events(sorted(pending)), Exact("language", language))
         for bucket in context.index.top_values(query, "cluster", MAX_BUCKETS, deduplicated=False):
             by_id[bucket.value] = _with_headline_in(context, by_id[bucket.value], language)
             pending.discard(bucket.value)

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from aggregator.index.base import MAX_BUCKETS
-from aggregator.index.query.nodes import Everything, Exact, Node, Not, all_of, any_of, match_ids
+from aggregator.index.query.nodes import Everything, Exact, Node, Not, all_of, any_of, match_events, match_ids
 from aggregator.model import Story
 from aggregator.search.event_stories import NOT_WITHDRAWN, group_by_event
 from aggregator.search.ranking.describe import choose_headline
@@ -64,7 +64,7 @@ def choose_leads(
 def _find_mixed_events(context: AppContext, ids: Collection[str], criteria: LeadCriteria) -> set[str]:
     """Return the events with a story that should not lead. In any other, each lead is right."""
     language = Exact("language", criteria.languages[0]) if criteria.languages else Everything()
-    query = all_of(_in_events(ids), Not(all_of(criteria.allowed, language)))
+    query = all_of(match_events(ids), Not(all_of(criteria.allowed, language)))
     return {row.value for row in context.index.top_values(query, "cluster", MAX_BUCKETS, deduplicated=False)}
 
 
@@ -100,7 +100,3 @@ def _choose_lead(stories: Sequence[Story], criteria: LeadCriteria) -> Story:
     if criteria.is_long:
         return choose_main_headline(stories, asked_people(criteria.query))
     return choose_headline(prefer_naming(stories, criteria.people), language)
-
-
-def _in_events(ids: Collection[str]) -> Node:
-    return any_of(Exact("cluster", id) for id in ids)
