@@ -13,6 +13,7 @@ from tests.support.past_year import (
     DIVORCE,
     DROPPED,
     HER,
+    HIM,
     OTHERS,
     TOUR,
     YEAR,
@@ -91,7 +92,8 @@ def test_history_stays_out_unless_its_days_are_named(year, path):
 def test_what_overtook_the_news_is_a_second_line_even_after_the_period(year, path):
     cards = get_page(year, path).cssselect("article.card:not(.brief)")
     later = {get_text(card.find(".//h2")): get_text(line) for card in cards for line in card.cssselect(".later q")}
-    assert later == {TOUR: CANCELLED, CHARGE: DROPPED}
+    return_to_set = f"{HIM} returns to the set as filming resumes"  # DROPPED is the latest story of its event
+    assert later == {TOUR: CANCELLED, CHARGE: DROPPED, return_to_set: DROPPED}
 
 
 def test_a_hidden_outlet_gives_way_to_the_main_news_of_another(index):
