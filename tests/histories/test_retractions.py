@@ -71,7 +71,7 @@ def earlier_release():
     """It recognised none of these notices."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("aggregator.reading.notices.find_notices", lambda *lines, **details: ())
-        patch.setattr("aggregator.pipeline.edits.withdrawals.find_withdrawal", lambda *arguments: None)
+        patch.setattr("aggregator.pipeline.rechecks.withdrawals.find_withdrawal", lambda *arguments: None)
         patch.setattr("aggregator.revisions.edits.may_add_notice", lambda *arguments: False)
         yield
 

@@ -22,8 +22,8 @@ from aggregator.errors import IndexUnavailable
 from aggregator.fetch.throttle import HostThrottles
 from aggregator.index import Index, open_configured_index
 from aggregator.pipeline import run as run_module
-from aggregator.pipeline.edits import edit_check
 from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.pipeline.rechecks import edit_check
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.spider_values.collecting import collect_values
 from aggregator.pipeline.workers import pool

@@ -15,8 +15,8 @@ from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Page, Story
 from aggregator.operations.jobs.retag import QueueRetagger
-from aggregator.pipeline.edits.edit_check import EditChecker
 from aggregator.pipeline.items.item import Item
+from aggregator.pipeline.rechecks.edit_check import EditChecker
 from aggregator.watch.alerts.muting import mute_new_matches
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from aggregator.digest.rendering.table import PERSON_COLUMNS
+from aggregator.digest.rendering.csv_table import PERSON_COLUMNS
 from tests.support.cli import CliRunner
 from tests.support.project import ROOT
 

@@ -15,8 +15,8 @@ from aggregator.index import Index
 from aggregator.model import Page, Story
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.archive.runs import ArchiveWriter
-from aggregator.pipeline.edits.edit_check import EditChecker
 from aggregator.pipeline.items.item import Item
+from aggregator.pipeline.rechecks.edit_check import EditChecker
 from aggregator.revisions.marks import story_marks
 from settings import READ_STAGES
 from tests.support.exchange import STORY_HTML

@@ -8,8 +8,8 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from aggregator.pipeline.edits.edit_check import EditChecker
 from aggregator.pipeline.items.item import Item
+from aggregator.pipeline.rechecks.edit_check import EditChecker
 from aggregator.reading import Reading
 from aggregator.reading.extract import extract
 from aggregator.revisions.merge import merge_story
@@ -30,7 +30,9 @@ def read(page):
 def process(monkeypatch):
     """Archive pages, and merge them into a stored story one after the other."""
     archive = {}
-    monkeypatch.setattr("aggregator.pipeline.edits.author_check.find_story_page", lambda _, story, at: archive.get(at))
+    monkeypatch.setattr(
+        "aggregator.pipeline.rechecks.author_check.find_story_page", lambda _, story, at: archive.get(at)
+    )
 
     def process(*pages, stored=None):
         for page in pages:

@@ -15,10 +15,10 @@ from aggregator.crawl.discovery.feeds import parse_feed
 from aggregator.crawl.discovery.sitemaps import parse_sitemap
 from aggregator.model import Page
 from aggregator.pipeline.archive.runs import ArchiveWriter, read_records
-from aggregator.pipeline.edits.edit_check import EditChecker
 from aggregator.pipeline.extraction.read_stages import ReadPipeline
 from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.posts.same_post import has_fetch
+from aggregator.pipeline.rechecks.edit_check import EditChecker
 from aggregator.revisions.merge import merge_story
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")

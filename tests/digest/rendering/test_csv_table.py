@@ -13,7 +13,7 @@ from aggregator.digest.contents.items import ItemUpdate
 from aggregator.digest.contents.quotes import CreditedSummary
 from aggregator.digest.files.folder import find_linked_urls, read_file
 from aggregator.digest.redaction import redact_edition
-from aggregator.digest.rendering.table import COLUMNS
+from aggregator.digest.rendering.csv_table import COLUMNS
 from tests.support.editions import BRIEF, CHANGE, EDITION, EMPTY_EDITION, ENTRY, EVENT, LINK, PEOPLE_EDITION, UNTIL
 
 

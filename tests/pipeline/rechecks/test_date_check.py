@@ -9,8 +9,8 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from aggregator.model import Page, Story
-from aggregator.pipeline.edits.edit_check import EditChecker
 from aggregator.pipeline.items.item import Item
+from aggregator.pipeline.rechecks.edit_check import EditChecker
 from aggregator.reading import Reading
 from aggregator.reading.dates.dates import extract_dates
 from aggregator.reading.extract import extract

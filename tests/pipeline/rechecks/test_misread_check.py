@@ -8,7 +8,7 @@ from aggregator.clusters.dedupe.originals import is_false_duplicate
 from aggregator.operations.reselecting.reselector import reselect_pages
 from aggregator.pipeline import run_pages
 from aggregator.pipeline.archive import runs
-from aggregator.pipeline.edits import edit_check
+from aggregator.pipeline.rechecks import edit_check
 from aggregator.pipeline.reprocess.site_period import SitePeriod
 from aggregator.revisions.marks import story_marks
 from aggregator.runs import replay
