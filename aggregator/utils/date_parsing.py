@@ -70,22 +70,17 @@ class ParsedDate:
 
 @lru_cache(maxsize=256)  # a page repeats its date
 def parse_date(
-    text: str,
-    now: datetime,
-    *,
-    languages: tuple[str, ...] = ("en",),
-    prefer: str = "past",
-    is_day_first: bool | None = None,
+    text: str, now: datetime, *, languages: tuple[str, ...] = ("en",), is_day_first: bool | None = None
 ) -> ParsedDate | None:
     """Parse a date such as "2 weeks ago", "5 Nov 2020" or a timestamp. None if the text is no date.
 
-    now: what relative dates refer to. prefer: which "Friday" or "May" is meant, "past" or "future".
+    now: what relative dates refer to. "Friday" or "May" means the one before it.
     """
     if not text or len(text) > MAX_CHARS:
         return None
     text = gregorian(text)
     try:
-        return _parse_machine_format(text) or _parse_natural(text, now, languages, prefer, is_day_first)
+        return _parse_machine_format(text) or _parse_natural(text, now, languages, is_day_first)
     except ValueError, OverflowError:
         return None
 
@@ -124,13 +119,13 @@ def _from_iso(match: re.Match[str]) -> ParsedDate:
 
 
 def _parse_natural(
-    text: str, now: datetime, languages: tuple[str, ...], prefer: str, is_day_first: bool | None
+    text: str, now: datetime, languages: tuple[str, ...], is_day_first: bool | None
 ) -> ParsedDate | None:
     if DOTTED_DATE.search(text):
         is_day_first = True
     elif is_day_first is None and languages == ("en",):
         is_day_first = False
-    result = _call_dateparser(_normalise(text), languages, _settings(text, now, prefer, is_day_first))
+    result = _call_dateparser(_normalise(text), languages, _settings(text, now, is_day_first))
     when = result.date_obj
     if when is None:
         return None
@@ -156,8 +151,8 @@ def _normalise(text: str) -> str:
     return " ".join(text.split()).strip(" ,")
 
 
-def _settings(text: str, now: datetime, prefer: str, is_day_first: bool | None) -> dict[str, Any]:
-    settings: dict[str, Any] = {"PREFER_DATES_FROM": prefer, "RETURN_TIME_AS_PERIOD": True}
+def _settings(text: str, now: datetime, is_day_first: bool | None) -> dict[str, Any]:
+    settings: dict[str, Any] = {"PREFER_DATES_FROM": "past", "RETURN_TIME_AS_PERIOD": True}
     if YEAR.search(text):
         # No RELATIVE_BASE here: dateparser rebuilds its caches for each new combination of settings.
         settings["PREFER_MONTH_OF_YEAR"] = settings["PREFER_DAY_OF_MONTH"] = "first"

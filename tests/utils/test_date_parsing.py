@@ -10,8 +10,8 @@ def utc(*parts: int) -> datetime:
     return datetime(*parts, tzinfo=UTC)  # type: ignore[misc,arg-type]
 
 
-def parse_datetime(text: str, prefer: str = "past") -> datetime | None:
-    parsed = parse_date(text, FETCHED, prefer=prefer)
+def parse_datetime(text: str) -> datetime | None:
+    parsed = parse_date(text, FETCHED)
     return parsed.when if parsed else None
 
 
@@ -58,12 +58,11 @@ def test_text_that_is_not_a_date_returns_none(text: str) -> None:
     assert parse_datetime(text) is None
 
 
-def test_a_bare_weekday_follows_the_preference_for_past_or_future() -> None:
-    past, future = parse_datetime("friday"), parse_datetime("friday", prefer="future")
-    assert past is not None
-    assert future is not None
-    assert past < FETCHED < future
-    assert past.weekday() == future.weekday() == 4
+def test_a_bare_weekday_is_in_the_past() -> None:
+    friday = parse_datetime("friday")
+    assert friday is not None
+    assert friday < FETCHED
+    assert friday.weekday() == 4
 
 
 @pytest.mark.parametrize(

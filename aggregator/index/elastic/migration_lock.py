@@ -61,8 +61,8 @@ class MigrationLock:
         self.progress = _parse_progress((document.fields or {}).get("state", {}).get("progress", {}))
         self.save()  # from now on, a previous holder's saves fail
 
-    def save(self, *, is_held: bool = True, **changed: Any) -> None:
-        """Update fields of `progress` and store it. is_held: False releases the lock afterwards.
+    def save(self, **changed: Any) -> None:
+        """Update fields of `progress` and store it.
 
         Raises IndexUnavailable if the lease expired and another process has taken over.
         """
@@ -73,8 +73,6 @@ class MigrationLock:
         if version is None:
             raise self._takeover_error()
         self._version = version
-        if not is_held:
-            self.release()
 
     def renew(self) -> None:
         """Keep the lease alive. Call this or `save` at least once a minute."""
