@@ -15,7 +15,7 @@ from babel.core import get_global
 from lxml import html
 
 from aggregator.errors import BadInput
-from aggregator.pipeline.items.text_nodes import join_text_nodes
+from aggregator.operations.importing.text_nodes import join_text_nodes
 from aggregator.reading.byline.authors import parse_names
 from aggregator.reading.byline.prefixes import BARE_URL, EMAIL_HANDLE_OR_SMILEY
 from aggregator.reading.markup.blocks import text_blocks
