@@ -187,7 +187,10 @@ def size_bytes(folder: Path) -> int:
 
 def move_to_done(folder: Path, path: Path) -> Path:
     """Mark a file as completely indexed, and flush it to the disk. Returns its new path. Raises ArchiveFull."""
-    target = folder / DONE / path.name
+    name = run_name(path)
+    suffix = path.name.removeprefix(name)
+    while (target := folder / DONE / f"{name}{suffix}").exists():  # after a restore, it may have other pages of the run
+        name += "_"
     with _report_flush_errors(path):
         make_folder(target.parent)
         move_durably(path, target)

@@ -57,6 +57,16 @@ def test_a_run_that_was_unfinished_in_the_backup_gives_way_to_the_finished_one(f
     assert list_bodies(folder) == ["new"] * 3
 
 
+def test_the_rest_of_an_unfinished_run_does_not_replace_the_finished_one(folder):
+    first, second, _ = runs.list_files(folder, DONE)
+    unfinished = folder / INCOMING / first.name
+    unfinished.write_bytes(first.read_bytes() + second.read_bytes())
+    second.unlink()
+    remove_repeated_pages(folder, runs.list_files(folder, INCOMING, DONE))
+    runs.move_to_done(folder, unfinished)
+    assert list_bodies(folder) == ["old"] * 3
+
+
 def test_a_page_that_only_the_backup_has_stays(folder, tmp_path):
     restored = shutil.copytree(folder, tmp_path / "restored")
     compact(restored, NOW)
