@@ -260,6 +260,13 @@ def test_a_small_cut_that_the_page_still_prints_is_unverified(history, paragraph
         assert [edit.kind for edit in story.edits] == ["unverified"]
 
 
+def test_an_added_claim_is_silent_although_another_line_has_only_moved(history, paragraphs):
+    crawl(history)
+    history.outlet.moved = paragraphs[-1:]
+    paragraphs.insert(2, "The singer was arrested outside the club on Friday night, two witnesses said.")
+    assert [edit.kind for edit in crawl(history).edits] == ["silent"]
+
+
 def test_a_real_small_cut_is_silent_even_after_one_that_is_still_printed(history, paragraphs):
     crawl(history)
     history.outlet.moved = paragraphs[-1:]
