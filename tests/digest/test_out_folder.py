@@ -70,6 +70,9 @@ def test_a_new_series_begins_with_the_stories_of_the_usual_digest(open_digests, 
 
 
 def test_a_folder_for_each_day_has_the_late_stories_of_the_day_before(open_digests, subscriber, tmp_path):
+    subscriber.index.delete([QUAY.id, PIER.id])
+    assert list_sites(open_digests().for_folder(tmp_path / "empty"), FRIDAY) == []
+    subscriber.index.put([QUAY, PIER])
     assert list_sites(open_digests().for_folder(tmp_path / "friday"), FRIDAY) == ["pier", "quay"]
     subscriber.index.put([DOCK, PORT])
     assert list_sites(open_digests().for_folder(tmp_path / "proof"), FRIDAY) == ["dock", "pier", "quay"]
