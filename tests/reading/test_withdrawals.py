@@ -26,6 +26,9 @@ RETRACTIONS = (
     "This article has been retracted, because it was copied and we never had the rights to it.",
     "Dieser Artikel wurde gelöscht. Er enthielt mehrere Fehler.",
     "Cet article a été supprimé en raison d'erreurs factuelles.",
+    "This article has been removed. It falsely said that Ida Umber had sold the rights to her songs.",
+    "This article has been removed because it was inaccurate, please accept our apologies.",
+    "This article has been removed. It contained a number of serious factual errors.",
 )
 REMOVALS = (
     "This article has been removed.",
