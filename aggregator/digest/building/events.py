@@ -42,7 +42,7 @@ from aggregator.search.ranking.variety import Slot, line_up
 from aggregator.search.sites import add_stored_publishers, load_outlets
 from aggregator.search.sourcing import Coverage, TimelineEntry, analyse_coverage
 from aggregator.search.sourcing.denials import is_denial
-from aggregator.search.turns import may_turn
+from aggregator.search.turns.overtaking import takes_news_back
 
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MIN_WEIGHT = 0.6  # more than one outlet's column or story about nobody, so that a slow day gets a short digest
@@ -308,7 +308,7 @@ def _build_event(
         earliest=outlet_name(all_stories[origin.earliest]) if is_shared and origin.earliest else "",
         summary=summarise_event(stories, lead_story),
         thread=main_thread(story.thread for story in stories),
-        lead_may_turn=may_turn(lead_story),
+        lead_takes_back=takes_news_back(lead_story, all_stories.values()),
     )
 
 

@@ -190,7 +190,7 @@ def _with_headline(index: Index, event: DigestEvent, story_id: str | None, clock
     return replace(
         event,
         lead=new_lead,
-        lead_may_turn=may_turn(story),
+        lead_takes_back=may_turn(story),
         summary=summarise_event(stories, story),
         quote=choose_quote(stories, story),
         first=event.first if event.first and event.first.id != new_lead.id else None,

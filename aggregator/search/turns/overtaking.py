@@ -3,7 +3,7 @@
 Other words for the same news change nothing.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
 
 from aggregator.happenings.detect import detect_happenings
@@ -11,7 +11,7 @@ from aggregator.happenings.news import happening_mentions, news_happenings
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
 from aggregator.search.headlines.news import GRAVE_HAPPENINGS, is_major_in_english
-from aggregator.search.turns.reversals import is_reversal
+from aggregator.search.turns.reversals import is_reversal, takes_back
 from aggregator.search.turns.turns import NewsTurn, find_turn
 from aggregator.search.turns.undoing import (
     DISTINCT_HAPPENINGS,
@@ -31,6 +31,15 @@ EARLIER_STEPS = {
     "birth": ("pregnant",),
     "miscarriage": ("pregnant",),
 }
+
+
+def takes_news_back(story: Story, event: Iterable[Story]) -> bool:
+    """Return whether a headline denies or calls off something, or turns an earlier story of its event.
+
+    A mere negation is not enough, because "is no longer engaged" may be the rumour itself.
+    """
+    earlier = (other for other in event if other.time < story.time)
+    return takes_back(story.title, ()) or find_turn(story, earlier) is not None
 
 
 def list_overtaking(shown: Story, stories: Sequence[Story], chosen_until: datetime) -> list[Story]:

@@ -151,15 +151,24 @@ def test_a_claim_that_was_denied_before_midnight_is_not_the_subject(index: Index
     assert (headline(edition) == title) == is_subject
 
 
+def test_a_denied_rumour_with_a_negation_is_not_the_subject(index: Index) -> None:
+    title = "Odalys Merrowick is no longer engaged, insider says"
+    denial = "Her rep denied the split and said that she is still engaged."
+    answer = with_evidence(make_report("port", "Odalys Merrowick speaks out", NOON + HOUR), "denial", denial)
+    store_as_event(index, make_report("quay", title), make_report("dock", title), answer)
+    assert headline(compose_digest(index)) == "Celebrity digest, Friday, 20 November 2026"
+
+
 @pytest.mark.parametrize(("title", "was_subject"), [("Odalys Merrowick is not pregnant", False), (DENIAL, True)])
 def test_a_stored_digest_keeps_its_subject(index: Index, title: str, was_subject: bool) -> None:
     answer = with_evidence(make_report("port", "Odalys Merrowick speaks out", NOON + HOUR), "denial", title)
-    store_as_event(index, make_report("quay", title), make_report("dock", title), answer)
+    claim = make_report("pier", "Odalys Merrowick is pregnant", NOON - 3 * HOUR)
+    store_as_event(index, claim, make_report("quay", title), make_report("dock", title), answer)
     edition = compose_digest(index)
     assert headline(edition) == title
     stored = to_dict(edition)
     assert headline(from_dict(Edition, stored)) == title
-    del stored["events"][0]["lead_may_turn"]
+    del stored["events"][0]["lead_takes_back"]
     assert (headline(from_dict(Edition, stored)) == title) == was_subject
 
 
