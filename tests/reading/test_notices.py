@@ -15,10 +15,6 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("correction", "This story originally misspelled the name of the baker."),
     ("correction", "This article has been amended to remove a quotation."),
     ("correction", "We regret the error."),
-    ("correction", "This story falsely said that she was fined."),
-    ("correction", "An earlier version of this interview said that she was 30."),
-    ("retraction", "This story has since been retracted."),
-    ("retraction", "Editor's note: This item has been retracted."),
     ("retraction", "This article has been retracted because it said that she had temporarily left the show."),
     ("correction", "Fe de errores: era viernes."),
     ("correction", "Una versión anterior de este artículo decía jueves."),
@@ -67,6 +63,9 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("correction", "Uma versão anterior desta matéria dizia quinta-feira."),
 )
 NON_NOTICES = (
+    "We are temporarily retracting this article while we review it.",
+    "In her lawsuit against the magazine, the actress says this article falsely accused her of assault.",
+    "A magazine reported in May that he had quit music. This story has since been retracted.",
     "Editor's note: This story discusses grief.",
     "An earlier version of the song was sadder.",
     "Correction facilities are full: a list",

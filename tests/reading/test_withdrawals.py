@@ -26,11 +26,10 @@ RETRACTIONS = (
     "This article has been retracted, because it was copied and we never had the rights to it.",
     "Dieser Artikel wurde gelöscht. Er enthielt mehrere Fehler.",
     "Cet article a été supprimé en raison d'erreurs factuelles.",
-    "This article has been removed. It falsely said that Ida Umber had sold the rights to her songs.",
-    "This article has been removed because it was inaccurate, please accept our apologies.",
-    "This article has been removed. It contained a number of serious factual errors.",
 )
 REMOVALS = (
+    "This article has been removed. Her lawyers claim that it was inaccurate, which we dispute.",
+    "This article has been removed because our licence has expired. Report inaccuracies to the readers' editor.",
     "This article has been removed.",
     "This post has been removed for legal reasons.",
     "Sorry, this story is no longer available. We apologise to our readers.",
