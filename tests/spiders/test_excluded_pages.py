@@ -74,6 +74,16 @@ def test_excluded_pages_leave_the_backlog_and_an_unrequested_link_is_forgotten(i
     assert index.get_pages([stored.url, wanted.url, unrequested.url]) == (replace(stored, next_due=None), wanted, None)
 
 
+@pytest.mark.parametrize(("first_due", "is_rechecked"), [(None, True), (day(1), False)])
+def test_a_story_that_has_moved_to_an_excluded_address_keeps_its_rechecks(index, first_due, is_rechecked):
+    moved = make_record(TOWN, "boat")
+    index.put_pages([make_record(STARS, "boat", next_due=first_due), moved])
+    excluded = ExcludedPages(Tattle(), index)
+    excluded.end_rechecks()
+    assert excluded.is_new_address(moved) == is_rechecked
+    assert (index.get_pages([moved.url]) == (moved,)) == is_rechecked
+
+
 @pytest.mark.slow
 def test_a_crawl_counts_the_stories_of_a_denied_section_and_only_the_command_hides_them(tmp_path):
     paths = ("/town/zora-quill-opens-a-hall", "/stars/zora-quill-buys-a-boat")

@@ -60,19 +60,21 @@ class DuePages:
             self._due |= await asyncio.to_thread(find_recent_pages, self._run, self._spider.name, listed)
         excluded_urls = {url for url, record in self._due.items() if is_excluded(self._spider, record, self._found)}
         if excluded_urls or self._run.again:
-            await asyncio.to_thread(self._retire_excluded_pages, counts)
+            excluded = await asyncio.to_thread(self._retire_excluded_pages, counts)
+            excluded_urls = {url for url in excluded_urls if not excluded.is_new_address(self._due[url])}
         self._due = {url: record for url, record in self._due.items() if url not in excluded_urls}
         counts.discovered += len(self._due.keys() | self._found.keys())
         counts.not_due += len(self._found.keys() - self._due.keys())
         records = _sort_by_urgency(self._due.values(), self._found)
         return sorted(records, key=lambda record: record.url not in due_urls)
 
-    def _retire_excluded_pages(self, counts: CrawlCounts) -> None:
+    def _retire_excluded_pages(self, counts: CrawlCounts) -> ExcludedPages:
         """End the rechecks of all pages that the spec excludes. Their stories are counted, and stay as they are."""
         excluded = ExcludedPages(self._spider, self._run.index, self._found)
         notice = excluded.describe()
         excluded.end_rechecks()
         counts.notice = "; ".join(filter(None, (counts.notice, notice)))
+        return excluded
 
 
 def _may_need_entry(record: PageRecord) -> bool:

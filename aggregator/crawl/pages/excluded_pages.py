@@ -25,6 +25,7 @@ class ExcludedPages:
         self._index = index
         self._records: list[PageRecord] = []
         self._accepted_ids: set[str] = set()
+        self._rechecked_ids: set[str] = set()  # of the stories with an accepted page that will be fetched again
         for record in index.scan_pages(spider.name):
             if not (record.story or record.next_due):  # such as a feed, which a spider's `is_story` doesn't expect
                 continue
@@ -32,13 +33,19 @@ class ExcludedPages:
                 self._records.append(record)
             elif record.story:
                 self._accepted_ids.add(record.story)
+                if record.next_due:
+                    self._rechecked_ids.add(record.story)
+
+    def is_new_address(self, record: PageRecord) -> bool:
+        """Return whether an accepted story is now rechecked only at this page, as after a move to another section."""
+        return record.story in self._accepted_ids and record.story not in self._rechecked_ids
 
     def end_rechecks(self) -> None:
-        """Make none of the pages due again, so that they don't fill the site's backlog.
+        """Make none of the pages due again, except new addresses, so that they don't fill the site's backlog.
 
         A link that was never requested is forgotten instead, so that it is new if the spec accepts it again.
         """
-        scheduled = [record for record in self._records if record.next_due]
+        scheduled = [record for record in self._records if record.next_due and not self.is_new_address(record)]
         for batch in batched(scheduled, BATCH_SIZE):
             self._index.put_pages([replace(record, next_due=None) for record in batch if record.checked])
             self._index.delete_pages([record.url for record in batch if not record.checked])
