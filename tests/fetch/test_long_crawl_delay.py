@@ -109,6 +109,14 @@ def load_state(project: Project) -> tuple[DiscoveryState, float | None]:
 
 
 @pytest.mark.slow
+def test_no_headline_is_stored_before_its_page_can_say_noindex(project: Project, site: MockSite) -> None:
+    project.add_site("quay", feeds=(site.add_feed("/feed", "/story/1"),))
+    project.crawl("quay", OBEY_NOINDEX="true")
+    assert not project.stories()
+    assert project.page_record(site.url("/story/1")).next_due
+
+
+@pytest.mark.slow
 def test_a_headline_comes_first_and_its_page_stays_due(project: Project, site: MockSite) -> None:
     url = site.url("/story/1")
     project.add_site("quay", feeds=(site.add_feed("/feed", "/story/1"),))
