@@ -17,7 +17,7 @@ from aggregator.index.base import Index
 from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
 from aggregator.search.sites import add_publishers, load_site_names
-from aggregator.search.turns import may_turn
+from aggregator.search.turns.overtaking import takes_news_back
 from aggregator.utils.days import Clock, days_between
 
 MAX_STORIES = 60  # an edited event is composed from this many of its latest stories
@@ -190,7 +190,7 @@ def _with_headline(index: Index, event: DigestEvent, story_id: str | None, clock
     return replace(
         event,
         lead=new_lead,
-        lead_takes_back=may_turn(story),
+        lead_takes_back=takes_news_back(story, stories),
         summary=summarise_event(stories, story),
         quote=choose_quote(stories, story),
         first=event.first if event.first and event.first.id != new_lead.id else None,

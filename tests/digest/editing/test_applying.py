@@ -90,6 +90,17 @@ def test_a_chosen_headline_brings_its_own_evidence_but_never_hides_a_denial(inde
     assert (event.quote and event.quote.sentence) == "She denied it."
 
 
+def test_a_chosen_headline_with_a_negation_can_still_be_denied(index: Index) -> None:
+    first = make_outlet_story("quay")
+    rumour = replace(make_outlet_story("port", NOON + MINUTE), title="Odalys Merrowick is no longer engaged")
+    denial = with_evidence(
+        make_outlet_story("pier", NOON + HOUR), "denial", "She denied that she is no longer engaged."
+    )
+    store_as_event(index, first, rumour, denial)
+    (event,) = apply_edits(index, compose_today(index), NO_EDITS.with_headline(first.id, rumour.id), CLOCK).events
+    assert (event.lead.id, event.is_denied_elsewhere) == (rumour.id, True)
+
+
 def test_an_event_of_another_day_can_be_added_until_it_is_removed(index: Index, edition: Edition) -> None:
     old = make_outlet_story("attic", NOON - 3 * DAY)
     store_as_event(index, old)
