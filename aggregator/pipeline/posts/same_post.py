@@ -45,11 +45,11 @@ from aggregator.revisions.corrections import without_corrections
 from aggregator.revisions.merge import all_revisions, as_revision, have_same_rank, is_substitute
 from aggregator.revisions.page_values import last_fetch, with_extracted_date
 from aggregator.revisions.substitutes import share_of_known_words
-from aggregator.search.headlines.news import MAJOR_HAPPENINGS
-from aggregator.search.turns.reversals import reverses
-from aggregator.search.turns.undoing import undoes
 from aggregator.utils.sentences import split_sentences
 from aggregator.utils.url_paths import page_slug
+lazy from aggregator.search.headlines.news import MAJOR_HAPPENINGS  # a crawl without news compares no posts
+lazy from aggregator.search.turns.reversals import reverses
+lazy from aggregator.search.turns.undoing import undoes
 
 # Cosine similarity of the key terms. A first brief and the full story about an event have 0.6, others less than 0.08.
 SAME_SUBJECT = 0.3
