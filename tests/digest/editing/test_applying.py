@@ -97,7 +97,9 @@ def test_a_chosen_headline_with_a_negation_can_still_be_denied(index: Index) -> 
         make_outlet_story("pier", NOON + HOUR), "denial", "She denied that she is no longer engaged."
     )
     store_as_event(index, first, rumour, denial)
-    (event,) = apply_edits(index, compose_today(index), NO_EDITS.with_headline(first.id, rumour.id), CLOCK).events
+    edition = apply_edits(index, compose_today(index), NO_EDITS.with_headline(first.id, first.id), CLOCK)
+    assert edition.events[0].lead.id == first.id  # otherwise the next edit would change nothing
+    (event,) = apply_edits(index, edition, NO_EDITS.with_headline(first.id, rumour.id), CLOCK).events
     assert (event.lead.id, event.is_denied_elsewhere) == (rumour.id, True)
 
 
