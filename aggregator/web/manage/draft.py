@@ -16,8 +16,8 @@ from aggregator.digest.editing.edits import DigestEdits, list_dropped_stories, l
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.web.context import AppContext
-from aggregator.web.html.editions import DIGEST_TTL_S
 from aggregator.web.requests.dependencies import digest_service
+from aggregator.web.views.editions import DIGEST_TTL_S
 
 MAX_HEADLINES = 12  # to choose from
 
