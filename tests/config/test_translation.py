@@ -18,10 +18,12 @@ from aggregator.digest.contents.placeholder import PLACEHOLDER
 from aggregator.digest.rendering.render import DEFAULT_NAME
 from aggregator.errors import BadSetting
 from aggregator.model import EVIDENCE_HEADINGS
+from aggregator.search.ranking.caveats import CORRECTION_HEADING, NOTE_HEADING
 from aggregator.search.sourcing.shown_labels import PLAIN_HEADING
 
 # These reach `gettext` in variables, where Babel can't find them.
 LABELS = {PLAIN_HEADING, *EVIDENCE_HEADINGS.values(), *UPDATE_HEADINGS.values(), *CHANGE_KINDS}
+LABELS |= {CORRECTION_HEADING, NOTE_HEADING}
 TITLES = {DEFAULT_NAME, DEFAULT_SENDER_NAME, DEFAULT_WEB_NAME, PLACEHOLDER}
 
 

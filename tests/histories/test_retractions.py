@@ -72,7 +72,7 @@ def earlier_release():
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("aggregator.reading.notices.find_notices", lambda *lines, **details: ())
         patch.setattr("aggregator.pipeline.rechecks.withdrawals.find_withdrawal", lambda *arguments: None)
-        patch.setattr("aggregator.revisions.edits.may_add_notice", lambda *arguments: False)
+        patch.setattr("aggregator.revisions.edits.find_added_notes", lambda *arguments: ())
         yield
 
 
