@@ -45,7 +45,10 @@ def text_page(text: bytes, url: str, fetched: datetime, warn: Callable[[str], ob
 
     warn: is called with a note if the text is not Unicode.
     """
-    markup = text_to_html(encodings.decode_text(text, repr(url), lambda note: warn(f"{url}: {note}")))
+    decoded = encodings.decode_text(
+        text, repr(url), lambda note: warn(f"{url}: {note}"), advice=encodings.ADVICE_FOR_OTHER_FILES
+    )
+    markup = text_to_html(decoded)
     return page_from_bytes(
         markup.encode("utf-8", "replace"), url, fetched, {"content-type": "text/html; charset=utf-8"}
     )

@@ -9,5 +9,6 @@ def test_a_text_that_is_not_unicode_is_read_with_a_note() -> None:
     page = text_page("Renée left the café.".encode("cp1252"), "pasted.txt", NOON, notes.append)
     assert "Renée left the café." in page.body.decode()
     assert notes == [
-        "pasted.txt: line 1 is not UTF-8, and read as Windows-1252: 'Renée'; if that is wrong, save as UTF-8"
+        "pasted.txt: line 1 is not UTF-8, and the file is read as Windows-1252: 'Renée', 'café.'; "
+        "if that is wrong, save it as UTF-8"
     ]

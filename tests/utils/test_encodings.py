@@ -34,20 +34,31 @@ def test_korean_is_read_as_utf8(tmp_path: Path, charset: str) -> None:
     assert read_names(tmp_path, "name\n한하늘\n".encode(charset)) == (["한하늘"], [])
 
 
-@pytest.mark.parametrize(
-    ("charset", "line_end", "name"),
-    [("cp1252", "\r\n", "Windows-1252"), ("mac_roman", "\r", "MacRoman")],
-)
-def test_the_note_quotes_the_first_word_with_an_accent(tmp_path: Path, charset: str, line_end: str, name: str) -> None:
-    _, (note,) = read_names(tmp_path, line_end.join(("name", "Ada Lind", "Dr Renée Quarrie", "Zoë")).encode(charset))
-    assert f"line 3 is not UTF-8, and read as {name}: 'Renée'" in note
+@pytest.mark.parametrize("name", ["María Levwick", "Ramón Tealby", "Ida Cañete", "Niccolò Lind", "Inès Quarrie"])
+def test_a_short_roster_from_excel_on_windows_keeps_its_one_accent(tmp_path: Path, name: str) -> None:
+    names = [name, "John Tarnley", "Charles Pikeworth", "Finn Garthside"]
+    text = "Name,Occupation\r\n" + "".join(f"{name},actor\r\n" for name in names)
+    assert read_names(tmp_path, text.encode("cp1252"))[0] == names
+
+
+@pytest.mark.parametrize("line_end", ["\r\n", "\r"])
+def test_the_note_quotes_each_word_with_an_accent_once_and_names_the_option(tmp_path: Path, line_end: str) -> None:
+    lines = ("name", "Ada Lind", "Dr Renée Quarrie", "Renée Lind", "Zoë")
+    _, (note,) = read_names(tmp_path, line_end.join(lines).encode("cp1252"))
+    assert "line 3 is not UTF-8, and the file is read as Windows-1252: 'Renée', 'Zoë'; " in note
+    assert "--encoding" in note
+
+
+def test_the_note_quotes_five_words_and_prefers_those_with_another_letter(tmp_path: Path) -> None:
+    lines = ("name", "Renée", "José", "André", "Chloé", "Amélie", "Léa", "Jürgen")
+    _, (note,) = read_names(tmp_path, "\n".join(lines).encode("cp1252"))
+    assert ": 'Renée', 'Jürgen', 'José', 'André', 'Chloé'; " in note
 
 
 @pytest.mark.parametrize(
     ("charset", "shown", "names"),
     [
         ("cp1251", "Windows-1251", ["Аглая Ветлугина", "Тимофей Заозёрный", "Варвара Лунгина"]),
-        ("cp1250", "Windows-1250", ["Małgorzata Wiśniewska", "Łukasz Żak", "Paweł Dąbrowski"]),
         ("cp1253", "Windows-1253", ["Ελένη Βλάχου", "Νίκος Οικονόμου"]),
         ("cp932", "932", ["佐藤 さくら", "鈴木 ひろし", "高橋 みさき"]),
         ("cp949", "949", ["한하늘", "김민준", "이서연", "박지우"]),

@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 import typer
 
 from aggregator.cli.arguments.completion import complete_celebrity, complete_site
+from aggregator.utils.recoding import check_encoding
 
 Celebrities = Annotated[
     list[str] | None,
@@ -79,6 +80,15 @@ ListFormat = Annotated[
 DetailFormat = Annotated[
     Literal["text", "json", "jsonl"],
     typer.Option("--format", "-f", help="Output format. json and jsonl are equivalent."),
+]
+FileEncoding = Annotated[
+    str,
+    typer.Option(
+        "--encoding",
+        metavar="NAME",
+        help="The charset of a file that is not Unicode, such as windows-1250 or mac-roman. Default: it is guessed.",
+        callback=check_encoding,
+    ),
 ]
 Verbose = Annotated[bool, typer.Option("--verbose", "-v", help="Log each story.")]
 Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")]

@@ -8,6 +8,7 @@ import typer
 from rich.console import Console
 
 from aggregator.cli import exit_status
+from aggregator.cli.arguments.options import FileEncoding
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
 from aggregator.cli.terminal.formatting import format_size, pluralize
@@ -61,6 +62,7 @@ def migrate(
 def add(
     files: Annotated[list[Path], typer.Argument(metavar="FILE", help="JSON Lines, CSV or xlsx files; - for stdin.")],
     site: Annotated[str, typer.Option(metavar="NAME", help="Site name for records that have none.")] = "",
+    encoding: FileEncoding = "",
 ) -> None:
     """Import stories from an export or from another program. They are tagged and clustered again.
 
@@ -74,14 +76,14 @@ def add(
         aggregator index add archive-of-2025.xlsx --site harbourpost
     """
     with worker_template():
-        _add_stories(Config.load(), files, site)
+        _add_stories(Config.load(), files, site, encoding)
 
 
-def _add_stories(config: Config, files: list[Path], site: str) -> None:
+def _add_stories(config: Config, files: list[Path], site: str, encoding: str) -> None:
     total = 0
     has_errors = False
     with open_project_index(config) as index, spinner("importing") as progress:
-        for step in import_stories(index, config, files, site, use_workers=True):
+        for step in import_stories(index, config, files, site, use_workers=True, encoding=encoding):
             total += step.stories
             progress(f"{pluralize(total, 'story', 'stories', separator=',')} added")
             has_errors |= bool(step.error)

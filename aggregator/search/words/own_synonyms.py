@@ -9,7 +9,7 @@ from pathlib import Path
 
 from aggregator.errors import BadInput
 from aggregator.index.query.analysis import split_words, stems, words
-from aggregator.utils.encodings import decode_text
+from aggregator.utils.encodings import ADVICE_FOR_OTHER_FILES, decode_text
 from aggregator.utils.files import FileStamp, read_stamp
 
 log = logging.getLogger(__name__)
@@ -106,7 +106,8 @@ def _read_file(path: Path, stamp: FileStamp) -> OwnSynonyms:
     if not path.is_file() or stamp.size_bytes > MAX_FILE_BYTES:
         return OwnSynonyms(faults=(f"it is skipped, because it is not a file of at most {MAX_FILE_BYTES:,} bytes",))
     notes: list[str] = []
-    text = decode_text(path.read_bytes(), path.name, notes.append, strict=False)  # only damaged lines are skipped
+    # Of a damaged file, only the damaged lines are skipped.
+    text = decode_text(path.read_bytes(), path.name, notes.append, strict=False, advice=ADVICE_FOR_OTHER_FILES)
     synonyms = parse_synonyms(text)
     return replace(synonyms, faults=(*synonyms.faults, *notes))
 

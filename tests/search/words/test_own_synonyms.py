@@ -62,7 +62,7 @@ def test_the_file_may_have_any_usual_charset(tmp_path, charset):
     path.write_text("betrothed => fiancée\r\nsoirée, party", encoding=charset)
     synonyms = load_synonyms(path)
     assert synonyms.look_up("betrothed").others == ("fiancée",)
-    assert ["save as UTF-8" in fault for fault in synonyms.faults] == ([True] if charset == "cp1252" else [])
+    assert ["wrong, save it as UTF-8" in fault for fault in synonyms.faults] == ([True] if charset == "cp1252" else [])
 
 
 def test_a_line_in_another_charset_than_the_rest_is_skipped_and_logged_once(tmp_path, caplog):

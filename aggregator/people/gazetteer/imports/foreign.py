@@ -16,8 +16,8 @@ from aggregator.people.gazetteer.imports.plain_names import is_honour
 from aggregator.people.spelling.fold import key
 from aggregator.utils import tables
 from aggregator.utils.encodings import detect_encoding
-from aggregator.utils.files import readable_file
 from aggregator.utils.json_lists import BadItem, read_items
+from aggregator.utils.recoding import recoded_file
 from aggregator.utils.tables import Row as TableRow
 from aggregator.utils.tables import parse_integer
 from aggregator.utils.wordlists import read_sections
@@ -77,24 +77,28 @@ Row = PersonRow | InvalidRow
 
 
 def read_rows(
-    path: Path, on_warning: Callable[[str], object] = lambda message: None, known_names: Container[str] = ()
+    path: Path,
+    on_warning: Callable[[str], object] = lambda message: None,
+    known_names: Container[str] = (),
+    encoding: str = "",
 ) -> Iterator[Row]:
     """Stream the rows of a file of any size. Raises BadInput if it cannot be read or has no names.
 
     on_warning: called with a message about each assumption, such as a guessed encoding.
     known_names: see `plain_lists.read_names`.
+    encoding: see `recoded_file`.
     """
-    with readable_file(path) as path:
+    with recoded_file(path, encoding) as path:
         try:
             with path.open("rb") as file:
                 magic = file.read(4)
             is_text = magic != tables.ZIP_MAGIC and not any(map(magic.startswith, tables.UNSUPPORTED_FORMATS))
             if is_text:
-                encoding = detect_encoding(path)
-                with path.open(encoding=encoding.charset, errors=encoding.errors) as text:
+                detected = detect_encoding(path)
+                with path.open(encoding=detected.charset, errors=detected.errors) as text:
                     if _JSON_START.match(text.read(CHUNK_CHARS)):
-                        if encoding.warning:
-                            on_warning(encoding.warning)
+                        if detected.warning:
+                            on_warning(detected.warning)
                         text.seek(0)
                         yield from _read_json_rows(text, path)
                         return
