@@ -55,6 +55,11 @@ def add_corrections(index: Index, corrections: Mapping[str, Correction]) -> None
     _edit_corrections(index, {story_id: partial(_with, correction) for story_id, correction in corrections.items()})
 
 
+def add_to_decisions(index: Index, story_id: str, correction: Correction) -> None:
+    """Record a correction that a story has got from its original, so that `find_decided_stories` finds it."""
+    _edit_decisions(index, story_id, partial(_apply_to_decisions, partial(_with, correction)))
+
+
 def remove_correction(index: Index, story_id: str, correction_id: str) -> None:
     _edit_corrections(index, {story_id: partial(_without, correction_id)})
 

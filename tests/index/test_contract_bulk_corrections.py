@@ -13,6 +13,7 @@ from aggregator.index.query.nodes import Exact
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections import bulk
+from aggregator.operations.corrections.bulk_log import describe_change, is_unfinished
 from aggregator.operations.corrections.bulk_plans import plan_bulk_correction
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
@@ -86,6 +87,10 @@ def list_corrected(index):
     return {story.id for story in index.scan(ALL_STORED) if any(each.kind != "show" for each in story.corrections)}
 
 
+def describe_newest(index):
+    return describe_change(audit_log.load_changes(index)[0])
+
+
 def interrupting(corrector, write_number, interrupt=kill):
     return replace(corrector, index=InterruptedIndex(corrector.index, write_number, interrupt))
 
@@ -150,11 +155,12 @@ def test_a_run_that_is_killed_before_any_write_is_undone_with_its_id(corrector, 
             break
         except Killed:
             counts.add(len(list_corrected(index)))
-        assert corrector.undo(change.id).text.startswith("Unfinished")
+        assert describe_newest(index).startswith("Unfinished (")
+        assert not is_unfinished(corrector.undo(change.id))
         assert not list_corrected(index)
         assert not find_decided_stories(index, change.id)
     assert counts == {0, 2, 4}
-    assert not audit_log.LOGGED_CHANGES.get(index, change.id).text.startswith("Unfinished")
+    assert not describe_newest(index).startswith("Unfinished")
 
 
 @pytest.mark.slow
@@ -169,7 +175,8 @@ def test_an_undo_that_is_killed_before_any_write_can_be_repeated(corrector, inde
             break
         except Killed:
             counts.add(len(list_corrected(index)))
-        corrector.undo(change.id)
+        assert describe_newest(index).startswith("Unfinished undo") == (write_number > 0)
+        assert not is_unfinished(corrector.undo(change.id))
         assert not list_corrected(index)
         assert not find_decided_stories(index, change.id)
     assert counts == {4, 2, 0}
@@ -235,3 +242,11 @@ def test_a_takedown_takes_the_query_out_of_the_log_and_leaves_the_undo(corrector
     take_down(corrector.config, index, Takedown(WAX.canonical_url, False, NOON, "root"))
     assert "paid" not in corrector.undo(change.id).text
     assert not list_corrected(index)
+
+
+def test_a_correction_stays_unfinished_when_a_takedown_replaces_its_text(corrector, index):
+    with pytest.raises(Killed):
+        write(interrupting(corrector, 4), plan(corrector))
+    take_down(corrector.config, index, Takedown(REPRINT.canonical_url, False, NOON, "root"))
+    assert describe_newest(index).startswith("Unfinished")
+    assert "paid" not in str(audit_log.load_changes(index))

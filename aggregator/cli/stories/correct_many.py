@@ -4,13 +4,18 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
+import typer
+
+from aggregator.cli import exit_status
 from aggregator.cli.arguments.context import make_context
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message, spinner
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
+from aggregator.index.audit_log import LoggedChange
 from aggregator.index.query.nodes import Exact, all_leaves, wanted_values
 from aggregator.model import Story
+from aggregator.operations.corrections.bulk_log import find_unfinished, get_undoing_editor, is_unfinished
 from aggregator.operations.corrections.bulk_plans import BulkAction, BulkPlan, PlannedStory, plan_bulk_correction
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.search.interpretation.selecting import parse_selection
@@ -27,24 +32,40 @@ def correct_many(
 ) -> None:
     """Correct the stories that match *query*, or else those that the spec of *site* excludes."""
     config, index = corrector.config, corrector.index
+    source = f"--excluded {site}" if query is None else f"--query {query}"
+    unfinished = find_unfinished(index, action, value, source)
     with spinner("finding the stories"):
         index.refresh()
         stories = find_excluded_stories(config, index, site) if query is None else _scan_query(config, index, query)
-        plan = plan_bulk_correction(index, stories, action, value, corrector.get_gazetteer)
+        plan = plan_bulk_correction(index, stories, action, value, corrector.get_gazetteer, is_repeat=bool(unfinished))
     _print_preview(plan, is_complete=dry_run)
     if query is not None:
         print_message(SYNONYMS_NOTE)
-    if dry_run or not plan.matches:
+    if unfinished:
+        print_message(f"This command continues the correction {unfinished.id}, which an earlier run has begun.")
+    if dry_run or not (plan.matches or unfinished):
         print_message("Nothing was changed.")
         return
-    ask_confirmation(f"{sanitize(plan.describe(is_done=False))}?", yes)
-    change = corrector.log_bulk(plan, f"--excluded {site}" if query is None else f"--query {query}")
+    if plan.matches:
+        ask_confirmation(f"{sanitize(plan.describe(is_done=False))}?", yes)
+    change = unfinished or corrector.log_bulk(plan, source)
     print_lines([change.id])  # first, so that it is known even if the command is cut off
     with spinner("correcting the stories") as on_progress:
         change = corrector.write_bulk(plan, change, on_progress)
-    if change.undone:
-        raise BadInput(f"{change.undone_by} has undone this correction while it was made; repeat it if you want it")
+    if editor := get_undoing_editor(change):
+        raise BadInput(f"{editor} has undone this correction while it was made; repeat it if you want it")
+    exit_if_unfinished(change)
     print_message(f"{sanitize(change.text)}\nTo take it back, run `aggregator correct --undo {change.id}`.")
+
+
+def exit_if_unfinished(change: LoggedChange) -> None:
+    """End the command with status 3 if a correction or its undo has not reached all files of digests."""
+    if is_unfinished(change):
+        print_message(
+            "The stories were changed, but a digest's file could not be rewritten, so this is unfinished. Remove the "
+            "cause that the warning names, or delete the file, and repeat the command."
+        )
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
 def _scan_query(config: Config, index: Index, text: str) -> Iterator[Story]:

@@ -1,7 +1,8 @@
 """Keeps the rendered digests in DIGEST_DIR in line with the corrections."""
 
 import logging
-from collections.abc import Collection, Set
+from collections.abc import Collection, Sequence, Set
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
@@ -24,15 +25,28 @@ from aggregator.watch.store import list_watches
 log = logging.getLogger(__name__)
 
 
-def render_digests_again(config: Config, index: Index, now: datetime, story_ids: Collection[str]) -> list[str]:
+@dataclass(frozen=True, slots=True)
+class DigestRewrite:
+    """The outcome of rewriting the files of digests.
+
+    copies: the names under which edited files were kept.
+    is_complete: False if a file that is known to have one of the stories could not be rewritten.
+    """
+
+    copies: Sequence[str] = ()
+    is_complete: bool = True
+
+
+def render_digests_again(config: Config, index: Index, now: datetime, story_ids: Collection[str]) -> DigestRewrite:
     """Rewrite the files whose digests have one of these stories. A file that fails is logged and skipped.
 
-    An edited file is first kept under another name, which is logged as a warning. Return the names of those copies.
+    An edited file is first kept under another name, which is logged as a warning.
     """
     if not story_ids:
-        return []
+        return DigestRewrite()
     story_ids = frozenset(story_ids)
     copies: list[str] = []
+    outdated: set[Path] = set()
     hidden_urls = {normalise_url(story.url) for story in read_in_chunks(index.get, [*story_ids]) if story.is_hidden}
     folder = open_digest_folder(config, index)
     for path in folder.files:
@@ -46,12 +60,14 @@ def render_digests_again(config: Config, index: Index, now: datetime, story_ids:
             if traced and traced.source.is_edited_copy:
                 continue
             if traced and (shows_hidden or traced.record in records):
+                outdated.add(path)
                 copies += _render_again(config, index, now, traced, text, shows_hidden)
+                outdated.remove(path)
             elif shows_hidden:
                 log.warning("%s has a hidden story, but its digest is not known; remove the story yourself", path)
         except (AggregatorError, OSError, TypeError, ValueError) as error:
             log.warning("could not correct the digest %s: %s", path, error)
-    return copies
+    return DigestRewrite(copies, is_complete=not outdated)
 
 
 def open_digest_folder(config: Config, index: Index) -> DigestFolder:
@@ -82,6 +98,8 @@ def _render_again(
     source = traced.source
     text = render_corrected(config, index, now, source)
     if text == old_text:
+        if source.checksum and source.is_edited_in(text):  # a run was cut off before it had saved the checksum
+            traced.rewrite(text, config.digest_dir)
         return []
     if not shows_hidden and text_checksum(text) == source.checksum:  # this would only undo a user's edits
         return []

@@ -58,6 +58,75 @@ def test_one_entry_has_the_query_and_its_id_undoes_everything(run):
     assert len(list_slugs(run)) == 5
 
 
+def interrupt(*_):
+    raise KeyboardInterrupt
+
+
+def refuse_writing(*_):
+    raise PermissionError("read-only")
+
+
+@pytest.fixture
+def digest_file(run, data_dir):
+    day = make_cli_stories()[0].time.date().isoformat()
+    run("digest", "--date", day)
+    (path,) = data_dir.rglob(f"digest-{day}.html")
+    assert "quaystreet.example" in path.read_text(encoding="utf-8")
+    return path
+
+
+@pytest.mark.parametrize(
+    ("function", "failure", "status"),
+    [
+        ("aggregator.operations.corrections.bulk.remove_from_stories", interrupt, 130),
+        ("aggregator.digest.files.tracing.overwrite_file", interrupt, 130),
+        ("aggregator.digest.files.tracing.save_source", interrupt, 130),
+        ("aggregator.digest.files.tracing.overwrite_file", refuse_writing, 3),
+    ],
+)
+def test_an_undo_is_listed_as_unfinished_until_it_is_repeated(run, digest_file, function, failure, status):
+    before = digest_file.read_text(encoding="utf-8")
+    (change_id,) = run(*HIDE, "--yes").stdout.split()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(function, failure)
+        assert run("correct", "--undo", change_id).returncode == status
+    assert "Unfinished undo" in run("correct", "--list").stdout
+    assert run("correct", "--undo", change_id).returncode == 0
+    assert "Unfinished" not in run("correct", "--list").stdout
+    assert digest_file.read_text(encoding="utf-8") == before
+
+
+@pytest.mark.parametrize(
+    ("function", "failure", "status"),
+    [
+        ("aggregator.operations.corrections.bulk.add_corrections", interrupt, 130),
+        ("aggregator.digest.files.tracing.overwrite_file", interrupt, 130),
+        ("aggregator.digest.files.tracing.save_source", interrupt, 130),
+        ("aggregator.digest.files.tracing.overwrite_file", refuse_writing, 3),
+    ],
+)
+def test_repeating_a_correction_finishes_it_under_the_same_id(run, digest_file, function, failure, status):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(function, failure)
+        first = run(*HIDE, "--yes")
+    assert first.returncode == status
+    assert "Unfinished" in run("correct", "--list").stdout
+
+    second = run(*HIDE, "--yes")
+    assert (second.returncode, second.stdout) == (0, first.stdout)
+    (line,) = run("correct", "--list").stdout.splitlines()
+    assert line.endswith("  Hid 4 stories, selected by --query url:quaystreet.example/*")
+    assert "quaystreet.example" not in digest_file.read_text(encoding="utf-8")
+    assert "Edited" not in run("correct", "--undo", first.stdout.strip()).stderr
+
+
+def test_doctor_names_an_unfinished_correction(run, monkeypatch):
+    monkeypatch.setattr("aggregator.operations.corrections.bulk.add_corrections", interrupt)
+    monkeypatch.setattr("aggregator.operations.doctor.CHECKS", ())
+    (change_id,) = run(*HIDE, "--yes").stdout.split()
+    assert change_id in run("doctor").stdout
+
+
 def test_a_query_without_matches_logs_nothing(run):
     result = run("correct", "--query", "split", "--hide", "--yes")  # a search would find the divorce
     assert (result.returncode, result.stdout) == (0, "")

@@ -8,6 +8,7 @@ from aggregator.index import Search
 from aggregator.index.audit_log import LoggedChange, load_changes
 from aggregator.index.query.nodes import Between, Exact, all_of, any_of
 from aggregator.model import Person, Story, TaggedPerson
+from aggregator.operations.corrections.bulk_log import describe_change
 from aggregator.operations.corrections.corrector import Corrector, can_be_undone, concerns_story
 from aggregator.operations.corrections.event_wide import is_event_wide
 from aggregator.people.describe import describe_tagged
@@ -105,7 +106,7 @@ def _summarise(change: LoggedChange, story: Story | None) -> ChangeSummary:
         at=change.at,
         by=sanitize(change.by),
         topic=change.topic,
-        text=sanitize(change.text),
+        text=sanitize(describe_change(change)),
         story=story.id if story else None,
         headline=sanitize(story.title or story.url) if story else None,
         is_hidden=story is not None and story.is_hidden,
