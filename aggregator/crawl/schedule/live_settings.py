@@ -24,6 +24,7 @@ NEED_RESTART = (  # a running process has opened or started something with these
     "BROKER",
     "CRAWLS_AT_ONCE",
     "CRAWL_LIMIT_S",
+    "WEB_ORIGINS",
     "WEB_PRIVATE",
 )
 
