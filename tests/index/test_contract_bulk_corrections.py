@@ -7,9 +7,9 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.index import audit_log
+from aggregator.index import Search, audit_log
 from aggregator.index.corrections import find_decided_stories
-from aggregator.index.query.nodes import Exact
+from aggregator.index.query.nodes import Exact, Not
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown
 from aggregator.operations.corrections import bulk
@@ -18,6 +18,7 @@ from aggregator.operations.corrections.bulk_plans import plan_bulk_correction
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline.posts.stored_posts import merge_stories
+from aggregator.search.stand_ins import find_stand_ins
 from tests.support.backends import put_and_group
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS, make_full_story
@@ -250,3 +251,37 @@ def test_a_correction_stays_unfinished_when_a_takedown_replaces_its_text(correct
     take_down(corrector.config, index, Takedown(REPRINT.canonical_url, False, NOON, "root"))
     assert describe_newest(index).startswith("Unfinished")
     assert "paid" not in str(audit_log.load_changes(index))
+
+
+def correct_site(corrector, action="hide", value=""):
+    stories = corrector.index.scan(Exact("site", "quay"))
+    planned = plan_bulk_correction(corrector.index, stories, action, value, make_web_gazetteer, only_site="quay")
+    return write(corrector, planned)
+
+
+def list_news(index):
+    index.refresh()
+    return {hit.story.id for hit in index.search(Search(Not(Exact("is", "promotion")))).hits}
+
+
+@pytest.mark.parametrize("action", ["hide", "promotion"])
+def test_other_outlets_reprints_take_the_place_of_a_rejected_site_until_the_undo(corrector, index, action):
+    change = correct_site(corrector, action)
+    assert list_news(index) == {REPRINT.id}
+    later = make_post("wax", "port", "paid-wax", 6)
+    put_and_group(index, [later])
+    assert list_news(index) == {REPRINT.id, later.id}
+    assert list_corrected(index) == {HOTEL.id, WAX.id, GARDEN.id, NEWS.id}
+    corrector.undo(change.id)
+    assert list_news(index) == {HOTEL.id, WAX.id, GARDEN.id, NEWS.id}
+
+
+def test_a_hidden_site_keeps_its_own_later_reprint_hidden(corrector, index):
+    correct_site(corrector)
+    put_and_group(index, [make_post("wax-again", "quay", "paid-wax", 6)])
+    assert list_news(index) == {REPRINT.id}
+
+
+def test_a_search_finds_the_reprint_of_a_site_from_which_a_person_was_removed(corrector, index):
+    correct_site(corrector, "remove-person", ODALYS.id)
+    assert find_stand_ins(index, Exact("celebrity", ODALYS.id)) == (REPRINT.id,)

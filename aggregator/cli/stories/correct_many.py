@@ -1,7 +1,7 @@
 """`aggregator correct --query` and `--excluded`: selects many stories, shows them, and corrects them after asking."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from itertools import islice
 
 import typer
@@ -13,8 +13,7 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.audit_log import LoggedChange
-from aggregator.index.query.nodes import Exact, all_leaves, wanted_values
-from aggregator.model import Story
+from aggregator.index.query.nodes import Exact, Node, all_leaves, wanted_values
 from aggregator.operations.corrections.bulk_log import find_unfinished, get_undoing_editor, is_unfinished
 from aggregator.operations.corrections.bulk_plans import BulkAction, BulkPlan, PlannedStory, plan_bulk_correction
 from aggregator.operations.corrections.corrector import Corrector
@@ -36,8 +35,12 @@ def correct_many(
     unfinished = find_unfinished(index, action, value, source)
     with spinner("finding the stories"):
         index.refresh()
-        stories = find_excluded_stories(config, index, site) if query is None else _scan_query(config, index, query)
-        plan = plan_bulk_correction(index, stories, action, value, corrector.get_gazetteer, is_repeat=bool(unfinished))
+        selection = None if query is None else _parse_query(config, index, query)
+        stories = find_excluded_stories(config, index, site) if selection is None else index.scan(selection)
+        only_site = selection.value if isinstance(selection, Exact) and selection.field == "site" else ""
+        plan = plan_bulk_correction(
+            index, stories, action, value, corrector.get_gazetteer, only_site=only_site, is_repeat=bool(unfinished)
+        )
     _print_preview(plan, is_complete=dry_run)
     if query is not None:
         print_message(SYNONYMS_NOTE)
@@ -68,7 +71,8 @@ def exit_if_unfinished(change: LoggedChange) -> None:
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def _scan_query(config: Config, index: Index, text: str) -> Iterator[Story]:
+def _parse_query(config: Config, index: Index, text: str) -> Node:
+    """Return the query that selects the stories. Raises BadInput."""
     query = parse_selection(text, make_context(config, index).query_lookup, index)
     sites = {leaf.value for leaf in all_leaves(query) if isinstance(leaf, Exact) and leaf.field == "site"}
     if unknown := sites.difference(index.sites()):  # a misspelt -site: would spare nothing
@@ -76,7 +80,7 @@ def _scan_query(config: Config, index: Index, text: str) -> Iterator[Story]:
     for address in wanted_values(query, "url"):
         if address.endswith("/") and "*" not in address:
             print_message(f"note: url:{sanitize(address)} is one page; add a star for all that are beneath it")
-    return index.scan(query)
+    return query
 
 
 def _print_preview(plan: BulkPlan, *, is_complete: bool) -> None:

@@ -7,6 +7,7 @@ import hashlib
 import json
 from dataclasses import replace
 from datetime import datetime
+from typing import Any
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
@@ -16,11 +17,17 @@ from aggregator.operations.corrections.bulk_plans import BulkAction, BulkPlan
 
 _REQUEST = "unfinished_request"  # until the correction is finished: a checksum of what was asked for
 _UNDOING_BY = "undoing_by"  # until its undo is finished: who began that
+_IS_FOR_SITE = "is_for_site"
 
 
 def is_bulk(change: LoggedChange) -> bool:
     """Return whether the change was made to a selection of stories."""
     return BULK_COUNT in change.details
+
+
+def is_for_site(change: LoggedChange) -> bool:
+    """Return whether the correction was made to a whole site, and so spares the reprints on other sites."""
+    return bool(change.details.get(_IS_FOR_SITE))
 
 
 def is_unfinished(change: LoggedChange) -> bool:
@@ -57,7 +64,11 @@ def find_unfinished(index: Index, action: BulkAction, value: str, source: str) -
 def log_start(index: Index, now: datetime, by: str, plan: BulkPlan, source: str) -> LoggedChange:
     """Log a correction as unfinished, before any story is changed. source: how the stories were selected."""
     text = f"{plan.describe(is_done=False)}, selected by {source}"
-    details = {BULK_COUNT: plan.count, _REQUEST: _hash_request(plan.action, plan.value, source)}
+    details = {
+        BULK_COUNT: plan.count,
+        _REQUEST: _hash_request(plan.action, plan.value, source),
+        _IS_FOR_SITE: bool(plan.only_site),
+    }
     return log_change(index, now, by, "story", text, details=details)
 
 
@@ -69,7 +80,7 @@ def log_end(index: Index, change: LoggedChange, plan: BulkPlan, count: int) -> L
             return None
         planned = plan.describe(is_done=False, count=current.details[BULK_COUNT])
         text = current.text.replace(planned, plan.describe(is_done=True, count=count), 1)
-        return replace(current, text=text, details={BULK_COUNT: count})
+        return replace(current, text=text, details=_without_marks(current) | {BULK_COUNT: count})
 
     return LOGGED_CHANGES.update(index, change.id, finish) or change
 
@@ -87,9 +98,14 @@ def log_undo_end(index: Index, change: LoggedChange, now: datetime, by: str) -> 
     """Mark a correction as undone."""
 
     def finish(current: LoggedChange) -> LoggedChange:
-        return replace(current, details={BULK_COUNT: current.details[BULK_COUNT]}, undone=now, undone_by=by)
+        return replace(current, details=_without_marks(current), undone=now, undone_by=by)
 
     return LOGGED_CHANGES.update(index, change.id, finish) or change
+
+
+def _without_marks(change: LoggedChange) -> dict[str, Any]:
+    """Return the details of an entry, apart from those that mark it as unfinished."""
+    return {name: value for name, value in change.details.items() if name not in (_REQUEST, _UNDOING_BY)}
 
 
 def _hash_request(action: BulkAction, value: str, source: str) -> str:

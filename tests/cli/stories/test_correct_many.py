@@ -58,6 +58,21 @@ def test_one_entry_has_the_query_and_its_id_undoes_everything(run):
     assert len(list_slugs(run)) == 5
 
 
+@pytest.mark.parametrize(
+    ("query", "visible"),
+    [
+        ("site:quaystreet", ["copy", "divorce"]),
+        (" (site:Quaystreet) ", ["copy", "divorce"]),
+        ('site:"quaystreet"', ["copy", "divorce"]),
+        ("site:quaystreet.example", ["copy", "divorce"]),
+        ("site:quaystreet url:quaystreet.example/*", ["divorce"]),
+    ],
+)
+def test_only_a_query_for_a_whole_site_spares_the_reprints_of_others(run, query, visible):
+    assert run("correct", "--query", query, "--hide", "--yes").returncode == 0
+    assert list_slugs(run) == visible
+
+
 def interrupt(*_):
     raise KeyboardInterrupt
 
