@@ -1,20 +1,17 @@
 """A folder that the user may not enter, as after a command with sudo, is not taken for an empty one."""
 
 import os
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
+from tests.support import forked
 from tests.support.archive_runs import write_past_run
 from tests.support.archived_pages import make_archived_page
 from tests.support.project import Project
-from tests.support.waiting import WAIT_LIMIT_S
 
 PAGE = make_archived_page("story", "Odessa Quill opens a bookshop")
 FORGET = ("forget", PAGE.url, "--reason", "a request", "--yes")
-WITHOUT_PRIVILEGES = ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] if os.geteuid() == 0 else []
 
 
 @pytest.fixture
@@ -31,14 +28,7 @@ def run_with_closed_folder(project: Project, name: str, *arguments: str, mode: i
     settings = project.environment(DIGEST_DIR=str(project.folder / "digests"), PEOPLE_FILE=str(people_file))
     folder.chmod(mode)
     try:
-        return subprocess.run(
-            [*WITHOUT_PRIVILEGES, sys.executable, "-m", "aggregator", *arguments],
-            cwd=project.folder,
-            env=os.environ | settings,
-            capture_output=True,
-            text=True,
-            timeout=WAIT_LIMIT_S,
-        )
+        return forked.run(arguments, project.folder, os.environ | settings, obeys_permissions=True)
     finally:
         folder.chmod(0o700)
 

@@ -5,6 +5,7 @@ A server process imports the program once, and forks a child for each command. T
 """
 
 import atexit
+import ctypes
 import fcntl
 import gc
 import json
@@ -39,6 +40,8 @@ WORKER_COMMANDS = ("archive", "replay", "read", "demo")  # commands that start t
 SOCKET_VARIABLE = "FORKED_ADDRESS"  # the environment variable with the server's socket
 INTEGER = struct.Struct("i")
 FIRST_FREE_FD = 500  # no process has this many descriptors
+CAPABILITY_VERSION = 0x20080522  # see capset(2)
+PR_SET_NO_NEW_PRIVS = 38  # see prctl(2)
 
 
 class ForkedProcess:
@@ -47,6 +50,7 @@ class ForkedProcess:
     environment: replaces the whole environment.
     file_bytes: a limit on file sizes, to simulate a full disk; 0 for none.
     program: the module for `python -m`.
+    obeys_permissions: whether the permissions of files apply to the command even if it runs as root.
     """
 
     def __init__(
@@ -58,6 +62,7 @@ class ForkedProcess:
         stderr: IO[bytes],
         file_bytes: int = 0,
         program: str = "aggregator",
+        obeys_permissions: bool = False,
     ) -> None:
         self.returncode: int | None = None
         server = _server_socket()
@@ -66,7 +71,7 @@ class ForkedProcess:
         with open(os.devnull, "rb") as devnull:
             socket.send_fds(self._socket, [b"."], [file.fileno() for file in (devnull, stdout, stderr)])
         variables = {**environment, SOCKET_VARIABLE: server}  # for the commands that this one starts
-        request = json.dumps([program, list(arguments), str(folder), variables, file_bytes])
+        request = json.dumps([program, list(arguments), str(folder), variables, file_bytes, obeys_permissions])
         self._socket.sendall(f"{request}\n".encode())
         self.pid = self._receive_integer()
 
@@ -109,10 +114,13 @@ def run(
     environment: Mapping[str, str],
     timeout: float = WAIT_LIMIT_S,
     program: str = "aggregator",
+    obeys_permissions: bool = False,
 ) -> subprocess.CompletedProcess[str]:
     """Run a command and wait for it, like subprocess.run."""
     with TemporaryFile() as stdout, TemporaryFile() as stderr:
-        process = ForkedProcess(arguments, folder, environment, stdout, stderr, program=program)
+        process = ForkedProcess(
+            arguments, folder, environment, stdout, stderr, program=program, obeys_permissions=obeys_permissions
+        )
         try:
             status = process.wait(timeout)
         finally:
@@ -205,13 +213,15 @@ def _run_and_report(client: socket.socket) -> None:
     """Start the command; send its process id, and later its exit status."""
     _, streams, *_ = socket.recv_fds(client, 1, 3)
     with client.makefile("rb") as lines:
-        program, arguments, folder, environment, file_bytes = json.loads(lines.readline())
+        program, arguments, folder, environment, file_bytes, obeys_permissions = json.loads(lines.readline())
     pid = os.fork()
     if not pid:
         client.close()
         _keep_descriptors(dict(enumerate(streams)))
         if file_bytes:
             resource.setrlimit(resource.RLIMIT_FSIZE, (file_bytes, file_bytes))
+        if obeys_permissions and os.geteuid() == 0:
+            _drop_capabilities()
         return _run_program(program, arguments, folder, environment)
     _keep_descriptors({0: client.fileno()})
     os.write(0, INTEGER.pack(pid))
@@ -219,6 +229,15 @@ def _run_and_report(client: socket.socket) -> None:
     with suppress(BrokenPipeError):
         os.write(0, INTEGER.pack(os.waitstatus_to_exitcode(status)))
     os._exit(0)
+
+
+def _drop_capabilities() -> None:
+    """Give up the privileges of root, for this process and for the programs that it starts."""
+    libc = ctypes.CDLL(None)
+    header = (ctypes.c_uint32 * 2)(CAPABILITY_VERSION, 0)
+    no_capabilities = (ctypes.c_uint32 * 6)()
+    assert libc.prctl(PR_SET_NO_NEW_PRIVS, *map(ctypes.c_ulong, (1, 0, 0, 0))) == 0
+    assert libc.capset(header, no_capabilities) == 0
 
 
 def _run_program(program: str, arguments: Sequence[str], folder: str, environment: Mapping[str, str]) -> None:
