@@ -30,6 +30,7 @@ class LeftOut:
     def is_left_out(self, item: pytest.Item) -> bool:
         return item.nodeid in self.ids and not item.get_closest_marker("hypothesis")
 
+    @pytest.hookimpl(trylast=True)  # after Hypothesis has marked its tests
     def pytest_collection_modifyitems(self, config: pytest.Config, items: list[pytest.Item]) -> None:
         config.hook.pytest_deselected(items=[item for item in items if self.is_left_out(item)])
         items[:] = [item for item in items if not self.is_left_out(item)]

@@ -127,3 +127,9 @@ def test_the_day_on_which_summer_time_ends_has_25_hours(index: Index) -> None:
     material = gather(index, date(2026, 10, 25), Clock(ZoneInfo("Europe/London"), NOON))
     assert material.start == datetime(2026, 10, 24, 23, tzinfo=UTC)
     assert material.end - material.start == timedelta(hours=25)
+
+
+def test_an_undated_story_stays_in_its_day_after_an_edit_on_the_next(index: Index) -> None:
+    story = make_full_story("undated", published=None, fetched=NOON)
+    store_stories(index, replace(story, fetched=NOON + timedelta(hours=14)))
+    assert gather(index, DAY, UTC_CLOCK).story_ids == {story.id}

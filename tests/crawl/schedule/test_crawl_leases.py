@@ -73,3 +73,11 @@ def test_a_crawl_that_cannot_start_is_retried_without_a_growing_pause(index, con
     record = JobHistory(index).get("crawl news")
     (job,) = Plan(config, {"news": "2h"}).jobs(index, record.began)
     assert (record.unfinished, job.due - record.began) == (6, timedelta(minutes=5))
+
+
+def test_a_crawl_that_obeys_retry_after_is_no_success(index: Index) -> None:
+    leases = CrawlLeases(index, lambda lost: None)
+    leases.start_site("news")
+    leases.finish_site("news", CrawlCounts(discovery_failed=Counter(["left alone"])), is_complete=True)
+    leases.close()
+    assert JobHistory(index).all()["crawl news"].succeeded is None

@@ -1,6 +1,7 @@
 """Headlines that print a name without a tag are found, or at least counted."""
 
 from contextlib import closing
+from dataclasses import replace
 
 import pytest
 
@@ -118,3 +119,12 @@ def test_a_search_by_celebrity_counts_the_untagged_headlines_and_leads_to_them(i
 @pytest.mark.parametrize("query", ["celebrity:storm", "about:zora-quill before:2001", "ferry -celebrity:zora-quill"])
 def test_ordinary_words_other_periods_and_excluded_people_are_not_counted(find, query):
     assert find(query, counts_untagged=True).untagged == ()
+
+
+def test_a_name_that_only_a_duplicate_prints_is_known(tmp_path):
+    original = make_story("gala", "A guest sings at the gala", "", at=9, cluster="gala")
+    update = make_story("more", "A guest sings at the gala", "It was Marisol Tenwick.", at=10, cluster="gala")
+    with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
+        index.load([original, replace(update, duplicate_of=original.id, duplicate_kind="update")])
+        index.refresh()
+        assert find_name("Marisol Tenwick", GAZETTEER, index) is not None
