@@ -1,4 +1,7 @@
-"""Finds the outlets that a story credits."""
+"""Finds the outlets that a story credits.
+
+That begins in aggregator/attribution/attributor.py.
+"""
 
 from dataclasses import replace
 from functools import cache

@@ -1,4 +1,7 @@
-"""Extracts when the story was published and updated. dateparser parses the printed dates."""
+"""Extracts when the story was published and updated. dateparser parses the printed dates.
+
+aggregator/reading/dates/dates.py chooses among the dates that the page declares and prints.
+"""
 
 from aggregator.model import Story
 from aggregator.reading import Reading

@@ -1,4 +1,8 @@
-"""Extracts title, authors and body with trafilatura."""
+"""Extracts title, authors and body with trafilatura.
+
+aggregator/reading/extract.py takes the headline, the byline, the body, the pictures and the outlet's notices in turn.
+trafilatura is called in aggregator/reading/trafilatura_adapter.py.
+"""
 
 from aggregator.model import Story
 from aggregator.reading import Reading

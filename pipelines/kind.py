@@ -1,4 +1,8 @@
-"""Decides whether the page is a story, of which kind, and what it is about."""
+"""Decides whether the page is a story, of which kind, and what it is about.
+
+aggregator/reading/kind/kinds.py drops a page that is no story, such as a listing or a login wall.
+aggregator/happenings/labels.py then finds the topics of the headline, such as a wedding.
+"""
 
 from dataclasses import replace
 

@@ -1,4 +1,7 @@
-"""Tags each story with the people in it. A search by celebrity looks for these tags."""
+"""Tags each story with the people in it. A search by celebrity looks for these tags.
+
+aggregator/people/tagger.py finds the names, and decides whom the story is about and whom it only mentions.
+"""
 
 from dataclasses import replace
 from functools import cached_property

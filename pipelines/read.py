@@ -1,4 +1,9 @@
-"""Extracts the story from a page, in a worker process."""
+"""Extracts the story from a page, in a worker process.
+
+`read_item` in aggregator/pipeline/run_pages.py hands the page to a worker, in which
+aggregator/pipeline/extraction/read_stages.py runs the stages. A page with status 404 or 410 goes to
+aggregator/pipeline/error_pages.py, because some sites send a whole story with that status.
+"""
 
 from dataclasses import replace
 
