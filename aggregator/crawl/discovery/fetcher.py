@@ -23,7 +23,7 @@ from aggregator.model import PageRecord
 from aggregator.pipeline.run import Run
 from aggregator.utils.urls import BadUrl, canonical_source
 
-log = logging.getLogger("aggregator.spiders.discovery.fetcher")  # docs/monitoring.md shows it
+log = logging.getLogger(__name__)
 MAX_VALIDATOR_AGE = timedelta(days=1)  # then a source is fetched unconditionally: some servers answer 304 for ever
 
 

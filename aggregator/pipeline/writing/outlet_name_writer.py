@@ -18,7 +18,7 @@ from aggregator.search.sites import (
     store_site_names,
 )
 
-log = logging.getLogger("aggregator.pipeline.site_details")  # the name that projects' filters of the log know
+log = logging.getLogger(__name__)
 MAX_PARTICLE_LETTERS = 3  # "of" and "the" need no capital in a name
 PROGRAMMERS_WORD = re.compile(
     r"^(?:todo|fixme|note|usage|example|author|description|source)$|^(?:crawl|fetch|read|scrape)e?s? |spider\b", re.I
