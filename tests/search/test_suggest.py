@@ -9,6 +9,7 @@ from time import process_time
 import pytest
 
 from aggregator.people import Gazetteer, load
+from aggregator.people.gazetteer.entry import Couple, Group
 from aggregator.search.suggest import LIMIT, MAX_TYPED_CHARS, CurrentTopics, Suggester
 from tests.support.gazetteer_entries import make_entry
 from tests.support.searching import GAZETTEER
@@ -69,6 +70,34 @@ def test_a_person_is_suggested_once_with_the_matching_alias(suggester: Suggester
     assert suggestion.text == "Milo Vance"
     assert suggestion.alias == "Milo Thorn"
     assert [suggestion.alias for suggestion in suggester.suggest("milo")] == [""]
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [("bo and", ["Bo and Cy", "Bo and Dee"]), ("cy and", ["Cy and Bo"]), ("bo and cy fen", ["Bo and Cy Fen"])],
+)
+def test_a_couple_is_suggested_once_by_the_name_that_is_closest_to_the_text(typed: str, expected: list[str]) -> None:
+    people = [make_entry(name) for name in ("Bo Ardley", "Cy Fen", "Dee Moss")]
+    couples = [
+        Couple("Bo and Cy Fen", ("bo-ardley", "cy-fen")),
+        Couple("Bo and Cy", ("bo-ardley", "cy-fen")),
+        Couple("Cy and Bo", ("cy-fen", "bo-ardley")),
+        Couple("Bo and Dee", ("bo-ardley", "dee-moss")),
+    ]
+    assert [suggestion.text for suggestion in Suggester(Gazetteer.of(people, couples)).suggest(typed)] == expected
+
+
+@pytest.mark.parametrize("name", ["Tidewrack", "tidewrack"])
+@pytest.mark.parametrize(
+    ("counts", "kind"),
+    [({}, "celebrity"), ({"tidewrack": 2, "bo-ardley": 5}, "celebrity"), ({"bo-ardley": 5}, "group")],
+)
+def test_a_band_is_suggested_once_in_the_form_that_has_stories(name: str, counts: dict[str, int], kind: str) -> None:
+    people = [make_entry("Tidewrack"), make_entry("Bo Ardley")]
+    gazetteer = Gazetteer.of(people, [], groups=[Group.of("tidewrack", name, (), "band", ("bo-ardley",))])
+    (suggestion,) = Suggester(gazetteer, count_stories=lambda _: counts).suggest("tidew")
+    assert suggestion.kind == kind
+    assert suggestion.has_stories == bool(counts)
 
 
 def test_the_limit_leaves_room_for_events_and_sites() -> None:
