@@ -6,10 +6,11 @@ from typing import Any
 import pytest
 from starlette.testclient import TestClient
 
-from aggregator.index import Index
-from aggregator.watch import get_watch, list_watches, pause_watch
+from aggregator.index import Index, audit_log
+from aggregator.watch import Watch, add_watch, get_watch, list_watches, pause_watch
 from aggregator.watch.store import MAX_WATCHES, get_feed_secret
 from aggregator.web.requests import api_keys
+from tests.support.newsroom import NOON
 from tests.support.watches import make_outlet_story
 from tests.support.web import NOW, add_stories, make_app, make_client
 
@@ -140,9 +141,10 @@ def test_the_number_of_watches_is_limited(client: TestClient, auth: dict[str, st
 def test_every_route_needs_a_key_with_the_watch_scope(client: TestClient, index: Index) -> None:
     reviewer = {"Authorization": f"Bearer {api_keys.add(index, 'reviewer', ['review'], NOW.now.date())}"}
     requests = [("GET", PATH, None), ("POST", PATH, HARBOUR), ("GET", f"{PATH}/a", None), ("DELETE", f"{PATH}/a", None)]
+    requests.append(("PATCH", f"{PATH}/a", {"pace": "daily"}))
     for headers, status in (({}, 401), (reviewer, 403)):
         responses = [client.request(method, path, json=body, headers=headers) for method, path, body in requests]
-        assert [response.status_code for response in responses] == [status] * 4
+        assert [response.status_code for response in responses] == [status] * 5
     assert list_watches(index) == ()
 
 
@@ -153,3 +155,79 @@ def test_an_unlisted_name_of_one_word_is_saved_with_its_watch(
     add_stories(index, [make_outlet_story(site, title=title, people=()) for site, title in titles.items()])
     post_watch(client, auth, 201, **HARBOUR | {"query": "about:Kwabzo"})
     assert get_watch(index, "harbour").unlisted_names == ("Kwabzo",)
+
+
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        ({"query": "boats"}, {"query": "boats"}),
+        ({"pace": "daily", "query": None}, {"pace": "daily"}),
+        ({"quiet": "", "timezone": ""}, {"quiet": "", "timezone": "Europe/London"}),
+        ({}, {}),
+    ],
+)
+def test_a_change_keeps_all_other_fields_and_the_secret(
+    client: TestClient, auth: dict[str, str], index: Index, change: dict[str, Any], expected: dict[str, str]
+) -> None:
+    created = post_watch(client, auth, 201, **HARBOUR, quiet="22:00-07:00", timezone="Asia/Tokyo")
+    before = client.get(f"{PATH}/harbour", headers=auth).json()
+    changed = client.patch(f"{PATH}/harbour", json=change, headers=auth).json()
+    assert changed == before | expected
+    assert client.get(f"{PATH}/harbour", headers=auth).json() == changed
+    assert get_feed_secret(index, "harbour") == created["secret"]
+
+
+def test_a_repeated_change_is_logged_once(client: TestClient, auth: dict[str, str], index: Index) -> None:
+    post_watch(client, auth, 201, **HARBOUR)
+    for _ in range(2):
+        client.patch(f"{PATH}/harbour", json={"pace": "daily", "quiet": ""}, headers=auth)
+    texts = {change.text for change in audit_log.load_changes(index)}
+    assert texts == {"Added the watch “harbour”", "Changed the watch “harbour”: set pace to “daily”"}
+    assert len(audit_log.load_changes(index)) == 2
+
+
+def test_a_new_query_is_stored_with_its_time_and_its_unlisted_names(
+    client: TestClient, auth: dict[str, str], index: Index
+) -> None:
+    titles = {"quay": "Kwabzo announces a tour of harbour towns", "port": "Fans cheer as Kwabzo returns a lost tuba"}
+    add_stories(index, [make_outlet_story(site, title=title, people=()) for site, title in titles.items()])
+    add_watch(index, Watch("harbour", "boats", ("feed",), NOON))
+    client.patch(f"{PATH}/harbour", json={"query": "about:Kwabzo"}, headers=auth)
+    watch = get_watch(index, "harbour")
+    assert watch.unlisted_names == ("Kwabzo",)
+    assert watch.query_changed == NOW.now
+    assert watch.since == NOON  # so news that is waiting is not lost
+
+
+@pytest.mark.parametrize(
+    ("change", "status", "message"),
+    [
+        ({"query": "title:(("}, 400, "can't be saved as it is"),
+        ({"query": "   "}, 400, "query"),
+        ({"quiet": "25:00-07:00"}, 400, "invalid quiet hours"),
+        ({"timezone": "Mars/Olympus"}, 400, "unknown time zone"),
+        ({"pace": "weekly"}, 400, "a feed has no weekly report"),
+        ({"to": ["file:/tmp/x"]}, 422, "to"),
+        ({"name": "other"}, 422, "name"),
+    ],
+)
+def test_a_change_with_an_invalid_value_changes_nothing(
+    client: TestClient, auth: dict[str, str], index: Index, change: dict[str, Any], status: int, message: str
+) -> None:
+    post_watch(client, auth, 201, **HARBOUR)
+    before = get_watch(index, "harbour")
+    response = client.patch(f"{PATH}/harbour", json={"query": "boats", "pace": "daily"} | change, headers=auth)
+    assert response.status_code == status
+    assert message in response.json()["detail"]
+    assert get_watch(index, "harbour") == before
+
+
+def test_the_private_watch_of_another_key_cannot_be_told_from_a_missing_one(
+    client: TestClient, auth: dict[str, str], index: Index
+) -> None:
+    missing = client.patch(f"{PATH}/harbour", json={"pace": "daily"}, headers=auth)
+    add_watch(index, Watch("harbour", "boats", ("feed",), NOON, owner="ada", is_private=True))
+    private = client.patch(f"{PATH}/harbour", json={"pace": "daily"}, headers=auth)
+    assert private.status_code == 404
+    assert private.json() == missing.json()
+    assert get_watch(index, "harbour").pace == "15m"
