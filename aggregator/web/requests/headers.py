@@ -20,11 +20,22 @@ SECURITY_HEADERS = {
     "Referrer-Policy": "same-origin",  # so that outlets don't learn what was searched for
     "Cross-Origin-Opener-Policy": "same-origin",
 }
+SECRET_FOLDERS = ("/unsubscribe/", "/confirm/", "/feeds/watches/")  # the rest of such a path is a secret
 MAX_AGE_S = 30  # crawls add stories every minute
 
 
+def choose_security_headers(path: str) -> dict[str, str]:
+    """Return the security headers for a request's path, which may begin with the prefix of WEB_ADDRESS.
+
+    A page with a secret in its path doesn't send that even to this site, whose proxy logs the header Referer.
+    """
+    if any(folder in path for folder in SECRET_FOLDERS):
+        return SECURITY_HEADERS | {"Referrer-Policy": "strict-origin"}  # "no-referrer" would hide a form's Origin too
+    return SECURITY_HEADERS
+
+
 class SecurityHeadersMiddleware:
-    """Adds the SECURITY_HEADERS that a response doesn't set itself."""
+    """Adds the security headers that a response doesn't set itself."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
@@ -33,7 +44,7 @@ class SecurityHeadersMiddleware:
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
                 headers = MutableHeaders(scope=message)
-                for name, value in SECURITY_HEADERS.items():
+                for name, value in choose_security_headers(scope["path"]).items():
                     headers.setdefault(name, value)
             await send(message)
 

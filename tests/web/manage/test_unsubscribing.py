@@ -26,7 +26,8 @@ def test_a_digest_goes_out_with_starttls_and_a_login_until_one_click_stops_it(
     assert mailbox.secure == [True]
     assert mailbox.logins == [(USER, PASSWORD)]
     (mail,) = mailbox.mails
-    url = mail["List-Unsubscribe"].split(",")[0].strip("<> ")
+    url = mail["List-Unsubscribe"].strip("<> ")
+    assert "mailto:" not in url
     field, value = mail["List-Unsubscribe-Post"].split("=")
     assert user.client.post(url, data={field: value}).status_code == 200
     maintenance.digest(user.index, config, NOON + DAY + 18 * HOUR)
@@ -50,3 +51,16 @@ def test_only_a_present_recipient_is_told_that_she_receives_mail(
     page = user.open(get_subscription(user.index, series, address).path)
     page = user.press(user.press(page, "Unsubscribe"), "Subscribe again")
     assert (f"{address} receives" in get_text(page)) == is_recipient
+
+
+def test_the_page_of_a_link_names_only_its_site_as_referrer(user: FormUser) -> None:
+    path = get_subscription(user.index, "digest", "ada@example.org").path
+    assert user.client.get(path).headers["Referrer-Policy"] == "strict-origin"
+    answer = user.client.post(path, headers={"Origin": "http://testserver", "Referer": "http://testserver/"})
+    assert "You are unsubscribed" in answer.text
+    assert answer.headers["Referrer-Policy"] == "strict-origin"
+
+
+@pytest.mark.parametrize("path", ["/unsubscribe/a/b", "/confirm/a/b", "/feeds/watches/a.atom", "/news/confirm/a/b"])
+def test_the_error_page_of_a_link_keeps_its_secret_too(user: FormUser, path: str) -> None:
+    assert user.client.get(path).headers["Referrer-Policy"] == "strict-origin"
