@@ -19,6 +19,8 @@ MAX_WORDS = 8  # of an expression
 MAX_OTHERS = 20  # that one expression finds; they take about 55 of the 1,024 clauses that a search server may allow
 MAX_QUOTED_CHARS = 80
 _COMMA = re.compile(r"(?<!\\),")
+_COMMENT = re.compile(r"^#|\s#(?:\s|$)")  # its start; a hashtag such as #MeToo is a word
+_OTHER_SEPARATOR = re.compile(r"\t|(?<!\\);|->")
 _LINE_BREAK = re.compile(r"\r\n?|\n")
 _UNDECODED = re.compile("[\ufffd\0]")
 
@@ -82,10 +84,11 @@ def parse_synonyms(text: str) -> OwnSynonyms:
     finds: dict[Form, dict[Form, str]] = {}
     faults = []
     for number, line in enumerate(map(str.strip, _LINE_BREAK.split(text)), start=1):
-        if not line or line.startswith("#"):
+        rule = _COMMENT.split(line, maxsplit=1)[0]
+        if not rule:
             continue
         try:
-            finds |= _parse_line(line, finds)
+            finds |= _parse_line(rule, finds)
         except BadInput as error:
             faults.append(f"line {number} is skipped, because {error}")
     return OwnSynonyms(finds, tuple(faults))
@@ -130,6 +133,7 @@ def _parse_line(line: str, earlier: Mapping[Form, Mapping[Form, str]]) -> dict[F
 def _parse_side(side: str) -> dict[Form, str]:
     expressions = {}
     for written in filter(None, map(str.strip, _COMMA.split(side))):
+        _refuse_other_separators(written)
         parts = split_words(written)
         text = " ".join(parts)
         if not stems(text):
@@ -140,6 +144,12 @@ def _parse_side(side: str) -> dict[Form, str]:
     if not expressions:
         raise BadInput("one of its sides is empty")
     return expressions
+
+
+def _refuse_other_separators(expression: str) -> None:
+    """Raise BadInput if a tab, ";" or "->" stands between words, which would else be taken for one expression."""
+    if sum(bool(split_words(part)) for part in _OTHER_SEPARATOR.split(expression)) > 1:
+        raise BadInput(f"{expression[:MAX_QUOTED_CHARS]!r} has a tab, ';' or '->' where ',' or '=>' belongs")
 
 
 def _normalise(text: str) -> Form:

@@ -22,6 +22,11 @@ def list_finds(synonyms):
         ("  # ours\n\nbachie", {"bachie": ["bachie"]}),
         ("wag => wife\r\nwag => girlfriend\rwife => spouse", {"wag": ["girlfriend", "wife"], "wife": ["spouse"]}),
         (r"hello\, dolly => musical", {"hello dolly": ["musical"]}),
+        ("preggers => pregnant\t# slang; see -> the style guide, page 2", {"preggers": ["pregnant"]}),
+        ("preggers => pregnant #", {"preggers": ["pregnant"]}),
+        ("ferrygate => #ferry scandal", {"ferrygate": ["ferry scandal"]}),
+        ("preggers,\tpreggo\t=>\tpregnant;", {"preggers": ["pregnant"], "preggo": ["pregnant"]}),
+        (r"tl\;dr => summary", {"tl dr": ["summary"]}),
     ],
 )
 def test_lines_have_solrs_format(text, finds):
@@ -38,6 +43,7 @@ def test_capitals_and_accents_do_not_matter_but_word_forms_do():
     "line",
     [
         *("rich => loaded => broke", "rich =>", "=> rich", "rich, the", "rich, ???", ","),
+        *("rich\tloaded", "rich; loaded", "rich, flush;loaded", "rich -> loaded", "rich-->loaded", "rich => # loaded"),
         "rich, one two three four five six seven eight nine",
         "rich, " + ", ".join(f"word{number}" for number in range(21)),
     ],
@@ -48,7 +54,9 @@ def test_a_bad_line_is_skipped_as_a_whole(line):
     assert [fault.partition(",")[0] for fault in synonyms.faults] == ["line 3 is skipped"]
 
 
-@given(st.lists(st.lists(st.sampled_from(("wag", "É", "the", " ", ",", "=>", "\\", "#", "\0", "結婚"))).map("".join)))
+@given(
+    st.lists(st.lists(st.sampled_from(("wag", "É", "the", " ", ",", "=>", "\\", "#", ";", "\0", "結婚"))).map("".join))
+)
 def test_a_file_means_the_same_without_the_lines_that_were_skipped(lines):
     synonyms = parse_synonyms("\n".join(lines))
     skipped = {int(re.findall(r"\d+", fault)[0]) for fault in synonyms.faults}
