@@ -25,6 +25,8 @@ FIELD_NAMES: Mapping[str, tuple[str, ...]] = {  # our field → its names in oth
         "summary",
         "texto",
         "contenido",
+        "snippet",
+        "excerpt",
     ),
     "published": (
         "published",

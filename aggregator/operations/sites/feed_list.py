@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -82,14 +82,43 @@ def _read_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]
 
 
 def _table_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]:
-    for row in tables.read_table(path, COLUMNS, ("feed",), warn):
-        text = row.text("feed")
-        title = " ".join((row.text("name") or row.text("title")).split())
-        link = next(find_urls(text), None)
-        if link and title:
-            link = NamedUrl(link.url, title)
-        is_declared_feed = bool(tables.map_fields(row.cells, {"feed": FEED_HEADERS}))
-        yield _Entry(row.line, text, link, is_feed_title=not row.text("name"), is_declared_feed=is_declared_feed)
+    return map(_read_row, tables.read_table(path, COLUMNS, ("feed",), warn))
+
+
+def _read_row(row: tables.Row) -> _Entry:
+    """Return the entry of a row. The column "Feed" may hold the address, or the name beside the address."""
+    declared_texts = tables.map_fields(row.cells, {"feed": FEED_HEADERS}).get("feed", ())
+    texts = [*declared_texts, *row.fields.get("feed", ())]
+    name = row.text("name")
+    feed_name = "" if name else _find_feed_name(row)
+    if feed_name and not any(map(_is_address, texts)):
+        texts += [cell for cell in row.cells.values() if " " not in cell and FEED_URL.search(cell)]
+    text = max(texts, key=lambda text: _rate_address(text, declared_texts), default="")
+    if text == feed_name:
+        feed_name = ""
+    link = next(find_urls(text), None)
+    title = " ".join((name or row.text("title") or feed_name).split())
+    if link and title:
+        link = NamedUrl(link.url, title)
+    is_declared_feed = text in declared_texts or bool(feed_name)
+    return _Entry(row.line, text, link, is_feed_title=not name, is_declared_feed=is_declared_feed)
+
+
+def _find_feed_name(row: tables.Row) -> str:
+    """Return the text in the column "Feed" unless that is an address."""
+    texts = tables.map_fields(row.cells, {"feed": ("feed", "rss feed")}).get("feed", ())
+    return next((text for text in texts if not _is_address(text)), "")
+
+
+def _rate_address(text: str, declared_texts: Container[str]) -> tuple[bool, ...]:
+    """Return a key by which the cell with a row's feed is the greatest."""
+    has_url = any(find_urls(text))
+    return has_url, _is_address(text), text in declared_texts, bool(FEED_URL.search(text))
+
+
+def _is_address(text: str) -> bool:
+    """Return whether a cell has a URL, and not just a name such as "Glint.com"."""
+    return "/" in text and any(find_urls(text))
 
 
 def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:

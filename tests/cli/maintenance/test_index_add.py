@@ -109,3 +109,16 @@ def test_a_record_with_an_invalid_url_is_rejected(run: CliRunner, data_dir: Path
 )
 def test_the_language_is_detected_only_if_it_is_clear(text: str, language: str | None) -> None:
     assert detect_language(text) == language
+
+
+@pytest.mark.parametrize(
+    ("text", "body"),
+    [
+        ('{"title": "A loaf", "url": "https://quay.example/loaf", "snippet": "It was sold."}', "It was sold."),
+        ("Headlines,Links,Excerpt,Text\nA loaf,https://quay.example/loaf,It was sold.,", "It was sold."),
+        ("title,url,Snippet,Summary\nA loaf,https://quay.example/loaf,It was,It was sold.", "It was sold."),
+    ],
+)
+def test_a_snippet_is_the_text_if_there_is_no_other(run: CliRunner, data_dir: Path, text: str, body: str) -> None:
+    assert run("index", "add", "-", stdin=text.encode()).returncode == 0
+    assert run("export").json["body"] == body

@@ -125,3 +125,27 @@ QUAY, PORT = "https://quay.example/feed", "https://port.example/rss"
 def test_no_outlet_is_named_after_a_key_of_the_file(tmp_path: Path, text: str, titles: list[str]) -> None:
     (tmp_path / "feeds").write_text(text)
     assert [entry.title for entry in read_feed_list(tmp_path / "feeds", lambda message: None)] == titles
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("| Feed | URL | Notes |\n|---|---|---|\n| Glint | `https://glint.example/latest.xml` | Daily |", "Glint"),
+        ("Feed,Link,URL\nGlint.com,https://glint.example/,https://glint.example/latest.xml", "Glint.com"),
+        ("Feed,Endpoint\nGlint,https://glint.example/latest.xml", "Glint"),
+        ("Name,RSS,URL\nGlint,yes,https://glint.example/latest.xml", "Glint"),
+        ("Name,URL,Feed\nGlint,https://glint.example/rss-help,https://glint.example/latest.xml", "Glint"),
+        ("Outlets,Feeds\nGlint,https://glint.example/latest.xml", "Glint"),
+    ],
+)
+def test_the_address_is_taken_from_the_column_that_has_one(tmp_path: Path, text: str, name: str) -> None:
+    (tmp_path / "feeds").write_text(text)
+    feeds = read_feed_list(tmp_path / "feeds", lambda message: None)
+    assert [(entry.title, entry.feed) for entry in feeds] == [(name, "https://glint.example/latest.xml")]
+
+
+@pytest.mark.parametrize("header", ["Name,Feed,URL", "Notes,RSS,URL"])
+def test_the_home_page_of_an_outlet_without_a_feed_is_no_feed(tmp_path: Path, header: str) -> None:
+    (tmp_path / "feeds").write_text(f"{header}\nGlint,none,https://glint.example/")
+    with pytest.raises(BadInput, match="no feeds found"):
+        read_feed_list(tmp_path / "feeds", lambda message: None)

@@ -153,6 +153,8 @@ def _parse_person(number: int, row: TableRow) -> Row:
     person, name = row.text("person"), row.text("name")
     if not (name or person):  # beside a name, the client may be a company
         name = row.text("client")
+    if _has_several_people(row, name):
+        return InvalidRow(number, f"has several names: {name[:80]!r}; give each person a row", row.line)
     item = _WIKIDATA_ITEM.fullmatch(person or row.text("qid"))
     qid = item[1] if item else None
     if person and name and not qid:
@@ -189,6 +191,13 @@ def _parse_person(number: int, row: TableRow) -> Row:
         sitelinks=parse_integer(row.text("editions")),
         warning=warning,
     )
+
+
+def _has_several_people(row: TableRow, name: str) -> bool:
+    """Return whether the name is a list under a header such as "Artists". Elsewhere a comma follows the surnames."""
+    if not plain_lists.TWO_NAMES.search(name[: 2 * LONGEST_NAME]):
+        return False
+    return any(tables.is_plural_header(header) and text == name for header, text in row.cells.items())
 
 
 def _parse_occupations(cells: Sequence[str]) -> tuple[str, ...]:

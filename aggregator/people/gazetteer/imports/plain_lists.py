@@ -14,7 +14,8 @@ MAX_NAME_WORDS = 6
 SAMPLE_LINES = 100  # by which a file is judged
 _LIST_MARK = re.compile(r"^(?:[-*•]|\d{1,4}[.)])\s+")  # but not the number in "50 Cent"
 _NOT_IN_NAMES = re.compile(r"[:@/=<>\x00-\x1f]|^[\W\d]*$")  # a heading, an address, binary data or a number
-_SECOND_PART = re.compile(r" [-–—] |\S \S+, [A-Z]\S* \S")  # a note after a dash, or two full names
+TWO_NAMES = re.compile(r"\S \S+(?:, |\s*\n)[A-Z]\S* \S")  # full ones, unlike "Lind, Ada Maria"
+_NOTE_AFTER_DASH = re.compile(r" [-–—] ")
 _LOWERCASE_NOTE = re.compile(r", (?!the |jr|sr)[a-z0-9]")  # "Ada Lind, singer", unlike "Lind, Ada" or "Ada, the Great"
 
 
@@ -32,7 +33,8 @@ def read_names(path: Path, warn: tables.Warn, known_names: Container[str] = ()) 
     """
     for position, (line, cells) in enumerate(_read_lines(path, warn)):
         name = ", ".join(cells)
-        if position == 0 and key(name) not in known_names and _is_heading(name):
+        is_heading = tables.is_plural_header(name) or (position == 0 and _is_heading(name))
+        if is_heading and key(name) not in known_names:
             warn(f"line {line} was taken as a heading: {name[:80]!r}. If it is a name, write the header name above it")
             continue
         if position == 0:
@@ -51,7 +53,9 @@ def _read_lines(path: Path, warn: tables.Warn = lambda message: None) -> Iterato
 
 def _may_be_name(text: str) -> bool:
     name = text.partition(" (")[0]  # a note in parentheses is removed later
-    has_other_text = any(pattern.search(name) for pattern in (_NOT_IN_NAMES, _LOWERCASE_NOTE, _SECOND_PART))
+    has_other_text = any(
+        pattern.search(name) for pattern in (_NOT_IN_NAMES, _LOWERCASE_NOTE, _NOTE_AFTER_DASH, TWO_NAMES)
+    )
     return len(name.split()) <= MAX_NAME_WORDS and not has_other_text
 
 
