@@ -10,7 +10,9 @@ from aggregator.channels.message import NotDelivered
 from aggregator.digest import file_name, render
 from aggregator.digest.delivery import send_digest
 from aggregator.digest.layout.clip_parts import list_forms
+from aggregator.digest.layout.printed import PrintedInFiles
 from aggregator.digest.sending import messages
+from aggregator.happenings.labels import label_happenings
 from aggregator.model import Notice
 from aggregator.watch import update_watch
 from tests.support.clients import FRIDAY, QUIET, SMALL, STAR, THINGS, make_news, on_both_indexes, under
@@ -148,6 +150,29 @@ def test_only_the_first_file_that_people_read_counts(agency):
     write(agency, FRIDAY)
     text = write_saturday(agency)
     assert [story.url in text for story in (first, second, third)] == [False, False, True]
+
+
+def test_a_story_that_a_rewritten_file_has_lost_is_printed_in_the_next(agency):
+    night = make_night(3)
+    agency.add(FERRY, *night)
+    write(agency, FRIDAY)
+    agency.add(label_happenings(make_news("court", f"{SMALL} arrested at the harbour", at=NIGHT + HOUR)))
+    friday = write(agency, FRIDAY)
+    saturday = write_saturday(agency)
+    assert sorted((story.url in friday, story.url in saturday) for story in night) == [
+        (False, True),
+        (True, False),
+        (True, False),
+    ]
+
+
+def test_a_file_that_a_correction_rewrites_counts_only_for_what_it_still_prints(agency):
+    hidden, standing = make_night(2)
+    agency.add(FERRY, hidden, standing)
+    agency.write()
+    agency.hide(hidden)
+    pairs = PrintedInFiles(agency.service.store).load([FRIDAY])
+    assert {pair.split()[0] for pair in pairs} == {FERRY.id, standing.id}
 
 
 def test_a_stored_digest_that_nobody_got_counts_for_nothing(agency):

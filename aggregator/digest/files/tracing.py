@@ -16,7 +16,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
-from aggregator.digest.files.folder import overwrite_file
+from aggregator.digest.editing.corrections import list_shown_stories, shown_story_id
+from aggregator.digest.files.folder import find_linked_urls, overwrite_file
 from aggregator.digest.files.heading import read_language, read_title
 from aggregator.digest.files.news import FileNews, list_printed_links
 from aggregator.digest.files.sources import (
@@ -27,11 +28,13 @@ from aggregator.digest.files.sources import (
     source_path,
     text_checksum,
 )
-from aggregator.digest.formats import find_format
+from aggregator.digest.formats import DATA_FORMATS, find_format
+from aggregator.digest.layout.printed import PrintedInFiles
 from aggregator.digest.rendering.render import file_name
 from aggregator.digest.storage import EXPORTS_FOLDER, FOLDER, DigestStore, StoredDigest, stored_paths
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
+from aggregator.index.takedowns import normalise_url
 
 _DAY = re.compile(r"\d{4}-\d\d-\d\d")
 
@@ -53,6 +56,19 @@ class TracedFile:
         overwrite_file(self.path, text)
         if record := source_path(digest_dir, self.path):
             save_source(record, replace(self.source, checksum=text_checksum(text)))
+        self._update_printed(text, digest_dir)
+
+    def _update_printed(self, text: str, digest_dir: Path) -> None:
+        """Let the next file print the stories that this one has lost, as when a corrected story takes their line."""
+        edition = self.source.edition
+        if not edition.is_complete or edition.is_export or self.source.form in DATA_FORMATS:
+            return
+        links = set(map(normalise_url, find_linked_urls(text)))
+        stories = (story for story in list_shown_stories(edition) if story.url)
+        linked_ids = {shown_story_id(story) for story in stories if normalise_url(story.url) in links}
+        watch = (edition.watch, self.source.query) if edition.watch else ()
+        store = DigestStore(digest_dir, edition.timezone, edition.series_ids, watch)
+        PrintedInFiles(store).keep_only(edition.day, linked_ids)
 
 
 @dataclass(frozen=True, slots=True, order=True)
