@@ -1,16 +1,17 @@
 """Selects the major news that broke between the end of a digest's day and the morning on which it goes out."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
-from itertools import islice
 
 from aggregator.digest.building.briefs import build_brief
 from aggregator.digest.building.events import load_earlier_stories
+from aggregator.digest.building.major_news import rate_own_news
 from aggregator.digest.building.old_news import DENIAL_WEIGHT, find_turns, keep_turns, with_major_news
 from aggregator.digest.building.suitability import keep_suitable
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.contents.items import BriefEvent
+from aggregator.digest.contents.roster_line import Gravity
 from aggregator.digest.selection import NEWS, DayStories, story_time
 from aggregator.happenings.detect import with_english_topics
 from aggregator.index.base import Index
@@ -56,7 +57,7 @@ def find_since_midnight(
     shown = [story for story in index.get(shown_ids) if story and story.time < midnight]
     overnight = [*event.stories for event in events]
     language = main_language(shown + overnight)
-    followed = day.followed if day.is_filtered else reader.followed
+    followed = day.followed.union(day.people) if day.is_filtered else reader.followed
     breaking, told = {}, list(shown)
     for event in keep_suitable(events, day.people, reader, language):
         if not event.weight:  # an event in another language has no weight
@@ -68,8 +69,22 @@ def find_since_midnight(
             breaking[event.id] = replace(event, stories=keep_turns(turns, stories), weight=event.weight + DENIAL_WEIGHT)
         elif stories:
             breaking[event.id] = replace(event, stories=stories)
-    slots = islice(line_up(breaking.values(), MAX_HEADLINES), MAX_HEADLINES)
-    return tuple(build_brief(slot.id, breaking[slot.id].stories, (), language) for slot in slots)
+    ids = _choose_events(breaking, edition)
+    return tuple(build_brief(id, breaking[id].stories, (), language) for id in ids)
+
+
+def _choose_events(events: Mapping[str, WeightedEvent], edition: Edition) -> list[str]:
+    """Return the ids of the first events. The gravest news of a chosen person is among them, to give the subject."""
+    ids = [slot.id for slot in line_up(events.values(), MAX_HEADLINES)][:MAX_HEADLINES]
+    people = [line.person for line in edition.roster]
+    if not people or not ids:
+        return ids
+
+    def rate(id: str) -> Gravity:
+        return max(rate_own_news(story, people) for story in events[id].stories)
+
+    gravest = max((*ids, *events), key=rate)
+    return ids if gravest in ids else [*ids[: MAX_HEADLINES - 1], gravest]
 
 
 def _weigh_in_english(event: WeightedEvent, reader: ReaderProfile) -> WeightedEvent:

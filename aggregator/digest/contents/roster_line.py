@@ -1,11 +1,29 @@
 """What a digest has of one chosen person, as data. The field names are those of the JSON format."""
 
 from dataclasses import dataclass
+from enum import IntEnum
 
 from aggregator.digest.chosen import NAME_ONLY, ChosenPerson
 from aggregator.digest.contents.items import Clip, DigestEntry, ItemUpdate
 
 MAX_MENTIONS = 3  # that are printed for somebody without news of their own
+
+
+class Gravity(IntEnum):
+    """How grave the news of a headline is. MAJOR is a wedding, a lawsuit or the like."""
+
+    MINOR = 0
+    MAJOR = 1
+    ARREST = 2
+    DEATH = 3
+
+
+@dataclass(frozen=True, slots=True)
+class MajorNews:
+    """The id of a story with major news, and how grave that is."""
+
+    story: str
+    gravity: Gravity
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +39,7 @@ class RosterLine:
     overnight: the same since midnight. mentions: all other stories that name them, the best first.
     max_lines: how many of the clips are printed as a line. The others are counted.
     known_ids: their stories that the reader at hand has had in an earlier digest. The JSON format leaves this out.
+    major_news: those of their stories that have major news. The JSON format leaves this out too.
     """
 
     person: ChosenPerson
@@ -33,6 +52,11 @@ class RosterLine:
     mentions: tuple[Clip, ...] = ()
     max_lines: int = 0
     known_ids: tuple[str, ...] = ()
+    major_news: tuple[MajorNews, ...] = ()
+
+    def rate(self, story_id: str) -> Gravity:
+        """Return how grave the news of one of their stories is."""
+        return max((news.gravity for news in self.major_news if news.story == story_id), default=Gravity.MINOR)
 
     @property
     def all_clips(self) -> tuple[Clip, ...]:
