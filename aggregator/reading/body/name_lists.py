@@ -72,7 +72,7 @@ def _follows_text(parents: set[DomNode], preceding: Sequence[Block], own_lists: 
     for block in reversed(preceding):
         if block in own_lists:
             return not parents.isdisjoint(own_lists[block])
-        if not _is_beside(block, parents) or block.link_density > TEASER_LINK_DENSITY or _is_label_of_links(block.text):
+        if not _is_beside(block, parents) or block.link_density > TEASER_LINK_DENSITY or is_label_of_links(block.text):
             return False
         if _is_paragraph(block):
             return True
@@ -88,7 +88,8 @@ def _is_paragraph(block: Block) -> bool:
     return is_long and (ends_sentence(block.text) or block.text.endswith(":"))
 
 
-def _is_label_of_links(text: str) -> bool:
+def is_label_of_links(text: str) -> bool:
+    """Return whether a line announces links to other pages, as "Related stories" does."""
     if TEASER_LINK.match(f"{text} "):  # it expects a headline after some labels, such as "More about her:"
         return True
     return any(pattern.match(text) for pattern in (READ_MORE, UI_LABEL, END_OF_STORY))
