@@ -3,7 +3,6 @@
 from fastapi import APIRouter, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
-from aggregator.search.ranking.caveat_reading import read_caveats_by_id
 from aggregator.web.html.rendering import render_page
 from aggregator.web.readers import CurrentReader
 from aggregator.web.requests.dependencies import CurrentContext, ThreadId
@@ -25,13 +24,12 @@ def thread_page(key: ThreadId, context: CurrentContext, reader: CurrentReader, s
     params = SearchParams(q=f"thread:{key}")
     followed_ids = {search: followed.followed_thread(context, search) for search in reader.searches}
     visible = OutletFilter(context, reader.hidden).filter_thread(thread)
-    events = [visible.main_event, *(event for point in visible.turning_points for event in (point, *point.related))]
     return render_page(
         "thread",
         context,
         reader=reader,
         thread=visible,
-        caveats=read_caveats_by_id(context.index, [event.story for event in events], reader.hidden),
+        caveats=threads.read_thread_caveats(context, [visible], reader.hidden),
         params=params,
         # After a merge, the reader's lists still have the old id.
         search_key=next((search for search, id in followed_ids.items() if id == key), followed.search_key(params)),

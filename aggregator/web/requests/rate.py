@@ -15,6 +15,7 @@ BURST_S = 10.0  # a bucket holds this many seconds of requests: a page with its 
 MAX_CLIENTS = 10_000  # the least recently seen client is forgotten first
 IPV6_PREFIX_BITS = 64  # one customer has at least a whole network of this size
 KEY_RATE_SHARE = 0.1  # of WEB_RATE that one key may use: validating a change to the gazetteer takes a second
+SLOW_WORK_COST = 5  # requests, for a section of a report, a timeline or a digest; each is about 0.3 s of CPU time
 MAX_FAILURES = 5  # sign-ins of one client in a row; after that, one attempt a minute
 
 
@@ -27,15 +28,23 @@ class TokenBuckets:
         self._lock = threading.Lock()
         self._buckets = LRUCache[str, tuple[float, float]](MAX_CLIENTS)  # tokens, time of the last request
 
-    def wait_s(self, client: str) -> float:
-        """Take a token and return 0, or return the seconds until the client has one."""
+    def wait_s(self, client: str, cost: float = 1.0) -> float:
+        """Take *cost* tokens and return 0, or return the seconds until the client has them."""
         now, capacity = self._clock(), self._capacity
         with self._lock:
             tokens, last_seen = self._buckets.get(client, (capacity, now))
             tokens = min(capacity, tokens + (now - last_seen) * self._per_second)
-            is_allowed = tokens >= 1.0
-            self._buckets[client] = (tokens - 1.0 if is_allowed else tokens, now)
-        return 0.0 if is_allowed else (1.0 - tokens) / self._per_second
+            is_allowed = tokens >= cost
+            self._buckets[client] = (tokens - cost if is_allowed else tokens, now)
+        return 0.0 if is_allowed else (cost - tokens) / self._per_second
+
+    def raise_cost(self, client: str, cost: float) -> float:
+        """Make a request that has taken its token cost so many in all, but no more than a bucket holds.
+
+        Return 0, or the seconds until the client has enough tokens to send the request again.
+        """
+        wait_s = self.wait_s(client, min(cost, self._capacity) - 1.0)
+        return wait_s + 1.0 / self._per_second if wait_s else 0.0
 
     def refund(self, client: str) -> None:
         """Give back the token of a request that should not count."""

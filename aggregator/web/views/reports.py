@@ -1,17 +1,25 @@
 """Builds the coverage report that a reader asks for."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Annotated
 
 from pydantic import Field
 
+from aggregator.errors import BadInput
 from aggregator.index.query.parser import MAX_QUERY_CHARS
 from aggregator.watch.query.parsing import WatchQueryParser, describe_query
 from aggregator.watch.query.scope import people_in_query
 from aggregator.watch.report import CoverageReport, build_report, parse_report_period
 from aggregator.watch.report.building import EVERYTHING, MAX_PEOPLE
-from aggregator.watch.report.subjects import ReportSubject, find_subjects, search_subject, split_subject_names
+from aggregator.watch.report.sections import PersonCoverage
+from aggregator.watch.report.subjects import (
+    QuerySubject,
+    ReportSubject,
+    find_subjects,
+    search_subject,
+    split_subject_names,
+)
 from aggregator.watch.report.typed_periods import take_typed_period
 from aggregator.web.context import AppContext
 from aggregator.web.requests.dependencies import watch_parser
@@ -31,8 +39,13 @@ class ReportParams(TimeRangeParams):
     q: str = Field(default="", max_length=MAX_QUERY_CHARS)
 
 
-def load_report(params: ReportParams, context: AppContext, *, with_stories: bool = False) -> CoverageReport:
-    """Return the report that the page, its workbook and the API show. Raises BadInput, UnknownPerson."""
+def load_report(
+    params: ReportParams, context: AppContext, count_slow_work: Callable[[int], None], *, with_stories: bool = False
+) -> CoverageReport:
+    """Return the report that the page, its workbook and the API show. Raises BadInput, UnknownPerson.
+
+    count_slow_work: gets the number of sections before they are built, and may refuse by raising an exception.
+    """
     clock = context.now()
     words = (params.preset,) if params.preset else (params.period, params.since, params.until)
     dates = parse_report_period(clock, *words) if any(words) else None
@@ -43,6 +56,9 @@ def load_report(params: ReportParams, context: AppContext, *, with_stories: bool
     if query and not people:
         people = [search_subject(query, condition, list(people_in_query(condition)), context.gazetteer)]
         query, condition = "", EVERYTHING
+    if not people:
+        raise BadInput("a report needs a subject; give a name as `celebrity`, or a query as `q`")
+    count_slow_work(min(sum(map(_count_sections, people)), MAX_PEOPLE))
     report = build_report(
         index,
         context.gazetteer,
@@ -53,12 +69,23 @@ def load_report(params: ReportParams, context: AppContext, *, with_stories: bool
         site_name=context.site_name,
         with_stories=with_stories,
     )
+    report = replace(report, people=tuple(_without_private_timeline(context, section) for section in report.people))
     return replace(report, query=query, condition=describe_query(index, parser, query, clock)) if query else report
 
 
 def public_parser(context: AppContext) -> WatchQueryParser:
     """Return the parser for the query of a report. Anybody may open a report, so it takes no roster."""
     return replace(watch_parser(context), takes_rosters=False)
+
+
+def _count_sections(subject: ReportSubject) -> int:
+    """Return the most sections that a subject may get. A group may get one for each member."""
+    return max(len(subject.people), 1) if isinstance(subject, QuerySubject) else 1
+
+
+def _without_private_timeline(context: AppContext, section: PersonCoverage) -> PersonCoverage:
+    """Remove the timeline of a minor or a private person, which their own page doesn't offer either."""
+    return replace(section, chronology=None) if section.has_tag and not context.is_listed(section.id) else section
 
 
 def _find_subjects(values: Sequence[str], context: AppContext) -> list[ReportSubject]:

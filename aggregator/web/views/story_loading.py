@@ -17,8 +17,8 @@ from aggregator.utils.languages import native_name
 from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import ClaimFilter, SearchParams
 from aggregator.web.views.quotations import CLAIM_FILTER_NAMES, canonical_filter
-from aggregator.web.views.schemas import FacetCount, StoryDetail, StoryPage, StorySummary
-from aggregator.web.views.serializers import serialize_hit, serialize_results, serialize_story
+from aggregator.web.views.schemas import FacetCount, StoryDetail, StorySummary
+from aggregator.web.views.serializers import serialize_hit, serialize_story
 
 FACETS = cast(tuple[FacetField, ...], tuple(dict.fromkeys(("happening", *FACET_HEADINGS))))  # topics come first
 MAX_DUPLICATES = 20  # listed for one story
@@ -63,10 +63,10 @@ def story_summary(context: AppContext, key: str | None) -> StorySummary | None:
     return serialize_hit(Hit(story, 0.0)) if story and not story.is_hidden else None
 
 
-def newest_stories(context: AppContext, query: Node, limit: int, after: str | None = None) -> StoryPage:
-    """The newest matching stories, without duplicates."""
+def find_newest(context: AppContext, query: Node, limit: int, after: str | None = None) -> SearchResult:
+    """Find a page of the newest matching stories, without duplicates."""
     search = Search(query, "newest", limit, after or None)
-    return serialize_results(context.searcher.find(SearchRequest("", search, is_by_event=False)))
+    return context.searcher.find(SearchRequest("", search, is_by_event=False))
 
 
 def facet_counts(context: AppContext, result: IndexResponse) -> dict[str, tuple[FacetCount, ...]]:
