@@ -61,9 +61,14 @@ class LeaseKeeper:
                 log.warning(
                     "could not release a lease; it expires in %s s: %s key=%s", LEASE_DURATION.seconds, error, key
                 )
+                if self._closed.is_set():
+                    self._held.clear()
 
     def close(self) -> None:
-        """Release all leases and stop the thread."""
+        """Release all leases and stop the thread.
+
+        Once a request has failed, the other leases are left to expire, because each could take a whole timeout.
+        """
         self._closed.set()
         for key in tuple(self._held):
             self.release(key)
@@ -80,7 +85,7 @@ class LeaseKeeper:
 
     def _renew(self, lease: Lease) -> None:
         with self._lock:
-            if lease.key not in self._held:
+            if lease.key not in self._held or self._closed.is_set():
                 return
             try:
                 self._held[lease.key] = self.leases.renew(lease)
@@ -88,6 +93,9 @@ class LeaseKeeper:
             except LeaseLost as error:
                 loss = error
             except IndexUnavailable as error:
+                if self._closed.is_set():
+                    self._held.clear()
+                    return
                 if lease.until - self.leases.now() > SAFETY_MARGIN:
                     return  # there is time for another attempt
                 loss = LeaseLost(f"{lease.key}: the lease cannot be renewed ({error})")

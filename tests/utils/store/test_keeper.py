@@ -1,5 +1,6 @@
 """Renewing leases automatically."""
 
+import threading
 from collections.abc import Iterator
 
 import pytest
@@ -10,6 +11,7 @@ from aggregator.utils.store.holder import LeaseHolder
 from aggregator.utils.store.keeper import RENEW_AFTER, SAFETY_MARGIN, LeaseKeeper
 from aggregator.utils.store.lease import LEASE_DURATION, LeaseHeld, LeaseLost, LeaseManager
 from tests.support.clock import FakeClock
+from tests.support.project import wait_until
 
 NEVER_S = 3600.0  # an interval so long that the keeper's thread never renews during a test
 
@@ -130,3 +132,30 @@ def test_a_release_during_an_outage_does_not_raise(keeper: LeaseKeeper, flaky_in
     flaky_index.is_down = True
     keeper.release("a")
     assert keeper.held("a") is None
+
+
+@pytest.mark.parametrize("is_renewing", [False, True])
+def test_closing_waits_for_a_silent_index_only_once(keeper, index, clock, monkeypatch, is_renewing):
+    requests = []
+
+    def time_out(*arguments):
+        requests.append(arguments)
+        if is_renewing:  # the keeper is closed while this request waits
+            closer.start()
+            wait_until(lambda: not thread.is_alive())
+        raise IndexUnavailable("no answer")
+
+    threads = set(threading.enumerate())
+    for key in "abc":
+        keeper.acquire(key)
+    (thread,) = (each for each in set(threading.enumerate()) - threads if each.name == "leases")
+    closer = threading.Thread(target=keeper.close)
+    monkeypatch.setattr(index, "put_entry", time_out)
+    monkeypatch.setattr(index, "delete_entry", time_out)
+    if is_renewing:
+        clock.advance(seconds=RENEW_AFTER.total_seconds())
+        keeper.renew_due()
+    else:
+        closer.start()
+    closer.join()
+    assert len(requests) == 1
