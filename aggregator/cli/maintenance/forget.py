@@ -1,6 +1,7 @@
 """`aggregator forget`."""
 
 import getpass
+import re
 import shlex
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
@@ -27,14 +28,14 @@ from aggregator.index.takedowns import Takedown, find_earlier_try, find_in_force
 from aggregator.index.unfinished_takedowns import delete_unfinished
 from aggregator.operations.takedown.forget import TakedownResult, take_down
 from aggregator.operations.takedown.recording import with_sources
-from aggregator.operations.takedown.unfinished import (
-    format_finishing_command,
-    list_abandoned,
-)
+from aggregator.operations.takedown.requested import discard_requested, load_requested
+from aggregator.operations.takedown.unfinished import format_finishing_command, list_abandoned, list_unfinished
 from aggregator.pipeline.takedowns.target import unblock_pages
 from aggregator.utils import urls
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize
+
+_SEPARATOR = re.compile(r"\s+|,(?=\s|http|$)", re.IGNORECASE)  # any other comma is a part of a URL
 
 
 def forget_stories(
@@ -53,9 +54,10 @@ def forget_stories(
 
     The stories and their revisions are deleted from the index, the page log, the archive and the stored digests. Later
     crawls and replays skip them. The command asks for confirmation; without a terminal, pass --yes. If it has
-    never found anything under a URL, it still blocks the URL, but exits with status 3.
+    never found anything under a URL, it still blocks the URL, but exits with status 3. So it does if a file that
+    `digest --out` wrote outside DIGEST_DIR still has the story.
 
-    Several URLs take little longer than one, and each becomes a takedown of its own.
+    Several URLs take little longer than one, and each becomes a takedown of its own. One argument may be a pasted list.
 
     Examples:
 
@@ -73,6 +75,7 @@ def forget_stories(
         if list_takedowns:
             _print_takedowns(index, Clock.of(config.timezone))
             return
+        targets = _split_targets(index, targets or (), undo=undo)
         if not targets:
             raise BadInput("nothing to forget; pass a URL, the name of a site, or --list")
         takedowns = _make_takedowns(config, index, targets, reason)
@@ -86,8 +89,22 @@ def forget_stories(
     if result.busy_files:
         names = ", ".join(path.name for path in result.busy_files)
         raise AggregatorError(f"a running crawl still has its pages in {names}; repeat this when the crawl has ended")
-    if result.not_found and not dry_run:
+    if (result.not_found or result.outside_files) and not dry_run:
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+def _split_targets(index: Index, arguments: Sequence[str], *, undo: bool) -> list[str]:
+    """Return the URLs or the site in the arguments, each of which may be a pasted list.
+
+    A takedown that is to be lifted or finished is taken as it is on record, even if it ends with a comma.
+    """
+    recorded = {takedown.what for takedown in (load_takedowns(index) if undo else list_unfinished(index))}
+    targets: list[str] = []
+    for argument in arguments:
+        parts = [part for part in _SEPARATOR.split(argument) if part]
+        is_name_with_spaces = len(parts) > 1 and "/" not in argument
+        targets += [argument] if argument in recorded or is_name_with_spaces else parts
+    return targets
 
 
 def _confirm(index: Index, takedowns: Sequence[Takedown], *, assume_yes: bool) -> None:
@@ -127,13 +144,16 @@ def _print_result(config: Config, takedowns: Sequence[Takedown], result: Takedow
             print_message(f"no story was found under {url}, so none was deleted; the URL is blocked all the same")
         print_message("if the story has moved, find its stored URL with `aggregator search WORDS`, and forget that one")
     else:
-        is_empty = not result.stories and not any(counts.values())
+        is_empty = not result.stories and not any(counts.values()) and not result.outside_files
         for what in [takedown.what for takedown in takedowns] if is_empty else result.not_found:
             print_message(f"nothing is stored for {what}; use `aggregator search WORDS` to find a story's URL")
     if result.copies == 1:
         print_message("1 duplicate at another URL remains; forget it by its own URL")
     elif result.copies:
         print_message(f"{result.copies} duplicates at other URLs remain; forget each by its own URL")
+    for file in result.outside_files:
+        print_message(f"{str(file.path)!r} is outside DIGEST_DIR, and still has the story")
+        print_message(f"  delete that file, or run `{sanitize(file.command)}`; then repeat the takedown")
 
 
 def _print_index_cleaned(stories: int) -> None:
@@ -151,8 +171,14 @@ def _print_spared(counts_by_site: Mapping[str, int]) -> None:
 
 
 def _undo_takedowns(index: Index, requests: Sequence[Takedown]) -> None:
-    """Lift none if one of them is not in force. Two URLs may belong to one takedown."""
-    requests_by_target = {find_in_force(index, request.what).what: request for request in requests}
+    """Lift none if one of them is unknown. Two URLs may belong to one takedown."""
+    cut_off = load_requested(index)
+    withdrawn = [request for request in requests if request.key in cut_off and not find_earlier_try(index, request)]
+    in_force = [request for request in requests if request not in withdrawn]
+    requests_by_target = {find_in_force(index, request.what).what: request for request in in_force}
+    discard_requested(index, [*requests_by_target, *(request.what for request in requests)])
+    for request in withdrawn:
+        print_message(f"the takedown of {request.what} is withdrawn; it was cut off before it deleted anything")
     for what, request in requests_by_target.items():
         lifted = lift_takedown(index, what, request.at, request.by, request.reason)
         if lifted.is_site:
@@ -186,7 +212,9 @@ def _site_exists(config: Config, index: Index, site: str) -> bool:
 
 
 def _print_takedowns(index: Index, clock: Clock) -> None:
-    takedowns = list(load_takedowns(index))
+    unfinished = {takedown.key: takedown for takedown in list_unfinished(index)}
+    finished = [takedown for takedown in load_takedowns(index) if takedown.key not in unfinished]
+    takedowns = sorted([*finished, *unfinished.values()], key=lambda takedown: (takedown.at, takedown.what))
     abandoned_keys = {takedown.key for takedown in list_abandoned(index, clock.now)}
     for takedown in takedowns:
         cells = [format_time(takedown.at, clock), takedown.by, takedown.what, takedown.reason]
@@ -194,6 +222,8 @@ def _print_takedowns(index: Index, clock: Clock) -> None:
             cells.append(f"(lifted {format_day(takedown.lifted, clock)} by {takedown.lifted_by})")
         elif takedown.key in abandoned_keys:
             cells.append(f"(unfinished; run `{format_finishing_command(takedown)}`)")
+        elif takedown.key in unfinished:
+            cells.append("(in progress)")
         elif takedown.has_found_nothing:
             cells.append("(only blocked; nothing was found under this URL)")
         print_lines(["  ".join(map(sanitize, cells)).rstrip()])

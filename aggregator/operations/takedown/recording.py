@@ -1,6 +1,8 @@
 """Puts a takedown in force, with what is needed to block its story and to repeat it after the story is gone."""
 
 import logging
+from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import replace
 from itertools import zip_longest
 
@@ -19,6 +21,7 @@ from aggregator.index.takedowns import (
     url_spellings,
 )
 from aggregator.index.unfinished_takedowns import save_unfinished
+from aggregator.operations.takedown.requested import as_repeat
 from aggregator.pipeline.takedowns.target import TakedownTarget
 from aggregator.revisions.corrections import without_corrections
 from aggregator.utils.page_numbers import may_continue
@@ -30,8 +33,7 @@ log = logging.getLogger(__name__)
 def record_takedown(index: Index, takedown: Takedown, target: TakedownTarget) -> None:
     """Put a takedown in force, as unfinished. A repeat keeps the date, the user and, unless it has one, the reason."""
     earlier = find_earlier_try(index, takedown)
-    if earlier:
-        takedown = replace(takedown, at=earlier.at, by=earlier.by, reason=takedown.reason or earlier.reason)
+    takedown = as_repeat(takedown, earlier)
     if takedown.is_site:
         save_unfinished(index, target.site, target.all_story_ids.union(map(story_id, target.urls)))
     else:
@@ -46,11 +48,20 @@ def record_waiting_takedown(index: Index, takedown: Takedown) -> None:
     save_takedown(index, replace(find_earlier_try(index, takedown) or takedown, is_unfinished=True))
 
 
-def was_found_before(index: Index, takedown: Takedown) -> bool:
-    """Return whether a takedown that is in force has found something under the URL."""
-    spellings = url_spellings(takedown.what)
+def load_earlier_tries(index: Index) -> dict[str, list[Takedown]]:
+    """Return the takedowns that are in force, by the key of each URL or site that they block."""
+    tries_by_key = defaultdict(list)
+    for takedown in load_takedowns(index):
+        for key in takedown.keys:
+            tries_by_key[key].append(takedown)
+    return dict(tries_by_key)
+
+
+def list_never_found(index: Index, urls: Iterable[str]) -> tuple[str, ...]:
+    """Return those of the URLs under which no takedown that is in force has found anything."""
     successes = (earlier for earlier in load_takedowns(index) if not earlier.lifted and not earlier.has_found_nothing)
-    return any(spellings.intersection((earlier.what, *earlier.also)) for earlier in successes)
+    found_urls = {*(earlier.what, *earlier.also) for earlier in successes}
+    return tuple(url for url in urls if found_urls.isdisjoint(url_spellings(url)))
 
 
 def _with_other_urls(takedown: Takedown, target: TakedownTarget) -> Takedown:

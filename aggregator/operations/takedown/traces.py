@@ -8,6 +8,7 @@ from pathlib import Path
 
 from aggregator.config import Config
 from aggregator.digest.files.folder import find_linked_urls
+from aggregator.digest.files.outside import OutsideFile, load_outside_files
 from aggregator.digest.redaction import StoryFilter, redact_folder
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index.audit_log import load_changes, save_change
@@ -45,6 +46,7 @@ class TraceFilter:
     def covers_story(self, story: str, url: str) -> bool:
         """Also accepts the stories of a site that an earlier try has deleted from the index."""
         if self._deleted_ids and not self._deleted_ids.isdisjoint((story, story_id(normalise_url(url)))):
+            self.matched.add(self._merged.site)
             return True
         return self._is_covered(lambda target: target.covers_story(story, url))
 
@@ -69,6 +71,21 @@ def clean_digests(config: Config, index: Index, now: datetime, is_unwanted: Stor
     if failures:
         raise BadInput("\n".join(failures))
     return digests
+
+
+def find_outside_files(
+    digest_dir: Path, index: Index, targets: Mapping[str, TakedownTarget]
+) -> tuple[tuple[OutsideFile, ...], set[str]]:
+    """Return the files outside DIGEST_DIR that still have a story, and the keys of their targets. Raises BadInput."""
+    unwanted, remaining = TraceFilter(index, targets), TraceFilter(index, targets)
+    files = []
+    for file in load_outside_files(digest_dir):
+        stories = file.find_stories(unwanted.covers_story)
+        if stories:
+            files.append(file)
+        for id, url in stories:
+            remaining.covers_story(id, url)  # which notes its target
+    return tuple(files), remaining.matched
 
 
 def clean_archive(folder: Path, is_unwanted: PageFilter, progress: Callable[[str], None], *, dry_run: bool) -> int:

@@ -10,11 +10,12 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import open_configured_index
 from aggregator.index.embedded import EmbeddedIndex
-from aggregator.index.takedowns import load_takedowns
+from aggregator.index.takedowns import TAKEDOWNS, Takedown, load_takedowns, save_takedown
 from aggregator.model import PageRecord
 from aggregator.operations.takedown import forget
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.compaction import compact
+from aggregator.utils.store.entries import read_entries
 from aggregator.utils.urls import story_id
 from tests.support.archive_runs import write_past_run
 from tests.support.archived_pages import FETCHED, make_archived_page
@@ -183,3 +184,57 @@ def test_the_advised_compaction_leaves_nothing_of_the_story_in_the_index(run, co
     assert "`aggregator index compact`" in run("forget", url, "--yes").stderr
     assert run("index", "compact").returncode == 0
     assert find_files() == []
+
+
+@pytest.mark.parametrize("separator", ["\n", "\r\n", " ", "\t", "\N{NO-BREAK SPACE}", ",", ", ", ",\n", " , "])
+def test_a_pasted_list_is_split(run, config, separator):
+    assert run("forget", separator.join(GONE) + separator, "--yes").returncode == 0
+    assert (list_stored(run), set(list_takedowns(config))) == (set(OTHERS), set(GONE))
+
+
+def test_a_comma_inside_a_url_stays_and_one_after_an_argument_goes(run, config):
+    with_commas = "https://news.example/people/0,1518,7,00.html"
+    run("forget", f"{with_commas},", ",", f"{BOAT},", "--yes")
+    assert set(list_takedowns(config)) == {with_commas, BOAT}
+
+
+def test_a_list_with_other_words_changes_nothing(run, config):
+    assert run("forget", f"{BOAT} and {JURY}", "--yes").returncode == 1
+    assert (list_stored(run), list_takedowns(config)) == (set(URLS), {})
+
+
+def test_a_takedown_that_was_recorded_with_a_comma_can_be_lifted(run, config):
+    with closing(open_configured_index(config)) as index:
+        save_takedown(index, Takedown(f"{BOAT},", False, FETCHED, "ada"))
+    assert run("forget", f"{BOAT},", "--undo").returncode == 0
+
+
+@on_both_indexes
+@pytest.mark.parametrize("step", ["find_target", "record_takedown"])
+def test_after_an_early_kill_each_is_listed_and_can_be_finished_or_withdrawn(run, config, step):
+    with patch.object(forget, step, side_effect=Killed), pytest.raises(Killed):
+        run("forget", *GONE, "--reason", "a letter", "--yes")
+    assert run("forget", "--list").stdout.count("a letter  (unfinished") == 3
+    assert run("forget", JURY, "--yes").returncode == 0
+    assert run("forget", BOAT, "--undo").returncode == 0
+    assert [ALBUM in line for line in run("forget", "--list").stdout.splitlines() if "unfinished" in line] == [True]
+    assert {url: takedown.reason for url, takedown in list_takedowns(config).items()} == {JURY: "a letter"}
+    assert list_stored(run) == set(URLS) - {JURY}
+
+
+def test_a_running_takedown_is_listed_as_in_progress(run, config):
+    lists = []
+    with closing(open_configured_index(config)) as index:
+        takedown = Takedown(BOAT, False, FETCHED, "ada")
+        forget.take_down(config, index, takedown, on_index_cleaned=lambda _: lists.append(run("forget", "--list")))
+    assert "(in progress)" in lists[0].stdout
+
+
+def test_the_takedowns_are_loaded_no_more_often_for_a_longer_list(run, config):
+    def count_loads(urls):
+        with patch("aggregator.utils.store.table.read_entries", wraps=read_entries) as reader:
+            assert run("forget", *urls, "--yes").returncode == 0
+        return [call.args[1] for call in reader.call_args_list].count(TAKEDOWNS.kind)
+
+    run("forget", *URLS, "--yes")
+    assert count_loads(URLS) == count_loads([BOAT]) > 0
