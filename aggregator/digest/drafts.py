@@ -13,6 +13,7 @@ from aggregator.digest.receivers import list_missed_days
 from aggregator.digest.sending.outbox import Outbox
 from aggregator.digest.sending.recipients import find_recipient, set_first_day
 from aggregator.digest.service import DigestService
+from aggregator.digest.unsent import list_unsent
 from aggregator.errors import BadInput
 from aggregator.index.query.nodes import Everything
 
@@ -88,7 +89,9 @@ def send_draft(digests: DigestService, day: date, *, alone: bool = False) -> lis
         raise BadInput(f"{day} has not begun; its digest can be sent from that day on")
     if digests.is_open(day):
         update_edits(digests.index, day, lambda edits: edits)  # so that a stored digest is composed again
-    return list(send_digest(digests, day, digests.recipients(day), early=True, alone=alone))
+    recipients = digests.recipients(day)
+    outcomes = list(send_digest(digests, day, recipients, early=True, alone=alone))
+    return outcomes + list_unsent(digests, day, recipients, outcomes)
 
 
 def send_test_digest(digests: DigestService, edition: Edition, channel: Channel) -> None:

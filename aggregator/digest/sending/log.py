@@ -1,6 +1,7 @@
 """Records which digests were sent to which channel, so that none is sent twice."""
 
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from hashlib import blake2b
@@ -9,9 +10,11 @@ from uuid import uuid4
 
 from aggregator.channels.message import Message, NotDelivered
 from aggregator.channels.retries import RetryDecision, RetryPolicy
+from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.utils.days import days_between
 from aggregator.utils.store.entries import ALERT_KIND
+from aggregator.utils.store.holder import LeaseHolder
 from aggregator.utils.store.table import EntryTable
 
 SENDING_TIMEOUT = timedelta(minutes=10)  # a process that has not ended its attempt after this long counts as dead
@@ -20,6 +23,7 @@ FIRST_BACKOFF = timedelta(minutes=15)  # it doubles with each failure
 MAX_BACKOFF = timedelta(hours=4)
 RETRIES = RetryPolicy(FIRST_BACKOFF, MAX_BACKOFF)
 MAX_DAYS = 60  # that are recorded
+SKIPPED_ID = "skipped"  # of the attempt for a day that counts as delivered without a message
 
 State = Literal["sending", "delivered", "failed"]
 
@@ -30,6 +34,7 @@ class DigestAttempt:
 
     is_alone: it was sent without the days that the channel had missed before it, which are still due.
     retry: after a failure, the earliest time for the next attempt. Earlier releases didn't record it.
+    sender: the process that is making the attempt. is_interrupted: that process has given it up after Ctrl-C.
     """
 
     state: State
@@ -38,6 +43,19 @@ class DigestAttempt:
     failures: int = 0
     is_alone: bool = False
     retry: datetime | None = None
+    sender: LeaseHolder | None = None
+    is_interrupted: bool = False
+
+    @property
+    def was_skipped(self) -> bool:
+        """Return whether no message is known to have been sent, although the day counts as delivered."""
+        return self.id == SKIPPED_ID
+
+    def is_in_progress(self, now: datetime) -> bool:
+        """Return whether a process may still be making the attempt. Only its own machine can see that it has ended."""
+        if self.state != "sending" or self.is_interrupted or now - self.at >= SENDING_TIMEOUT:
+            return False
+        return self.sender is None or not self.sender.has_ended
 
     def counts_as_sent(self, now: datetime) -> bool:
         """Whether it was delivered, or another process is delivering it."""
@@ -49,7 +67,7 @@ class DigestAttempt:
         if self.state == "delivered":
             return not resend
         if self.state == "sending":
-            return now - self.at < SENDING_TIMEOUT
+            return self.is_in_progress(now)
         retry = self.retry or self.at + RETRIES.pause(self.failures)
         return not ignore_backoff and now < retry
 
@@ -86,9 +104,13 @@ class DigestLog:
         """Its key in the key-value store."""
         return f"digest:{self.series}:{blake2b(self.channel.encode(), digest_size=8).hexdigest()}"
 
+    def get_attempt(self, day: date) -> DigestAttempt | None:
+        """Return the latest attempt to send the digest of a day, or None if there was none."""
+        return self._load().days.get(day.isoformat())
+
     def get_state(self, day: date) -> State | None:
         """Return the state of the latest attempt to send the digest of a day, or None if there was none."""
-        attempt = self._attempt(day)
+        attempt = self.get_attempt(day)
         return attempt.state if attempt else None
 
     def is_unfinished(self, day: date) -> bool:
@@ -102,7 +124,7 @@ class DigestLog:
 
     def was_sent(self, day: date, now: datetime) -> bool:
         """Whether the digest of a day was delivered, or another process is delivering it."""
-        attempt = self._attempt(day)
+        attempt = self.get_attempt(day)
         return attempt is not None and attempt.counts_as_sent(now)
 
     def covers(self, day: date) -> bool:
@@ -135,7 +157,7 @@ class DigestLog:
             DIGEST_ATTEMPTS.add(self.index, self.key, DigestAttempts(self.channel, first_due=day))
 
     def should_send(self, day: date, now: datetime, *, resend: bool, ignore_backoff: bool) -> bool:
-        attempt = self._attempt(day)
+        attempt = self.get_attempt(day)
         return attempt is None or not attempt.blocks_sending(now, resend=resend, ignore_backoff=ignore_backoff)
 
     def send_once(
@@ -165,6 +187,10 @@ class DigestLog:
             if self.record_failure(day, error, now).should_stop:
                 suspend(error)
             raise
+        except KeyboardInterrupt:
+            with suppress(IndexUnavailable):
+                self._record_interruption(day, now)
+            raise
         self.record_end(day, "delivered", now, first_day=first_day)
         return True
 
@@ -176,7 +202,8 @@ class DigestLog:
         If an earlier attempt may have arrived, that is its id, so that the receiver can recognise the repetition.
         Otherwise a digest that is resent on purpose gets a new id, because receivers drop one that they have seen.
         """
-        new = DigestAttempt("sending", uuid4().hex if resend else message_id, now, is_alone=is_alone)
+        new_id = uuid4().hex if resend else message_id
+        new = DigestAttempt("sending", new_id, now, is_alone=is_alone, sender=LeaseHolder.current())
         started: DigestAttempt | None = None
 
         def start(attempts: DigestAttempts) -> DigestAttempts | None:
@@ -195,7 +222,7 @@ class DigestLog:
 
     def record_failure(self, day: date, error: NotDelivered, now: datetime) -> RetryDecision:
         """Record that an attempt has failed, and return what follows from that."""
-        attempt = self._attempt(day)
+        attempt = self.get_attempt(day)
         failures = attempt.failures + 1 if attempt else 1
         decision = RETRIES.decide(error, failures, now)
         self.record_end(day, "failed", now, retry=decision.retry)
@@ -215,12 +242,21 @@ class DigestLog:
             if attempt is None:
                 return None
             failures = attempt.failures + 1 if state == "failed" else 0
-            return attempts.with_attempt(days, replace(attempt, state=state, at=now, failures=failures, retry=retry))
+            ended = replace(attempt, state=state, at=now, failures=failures, retry=retry, sender=None)
+            return attempts.with_attempt(days, ended)
 
         DIGEST_ATTEMPTS.update(self.index, self.key, end)
 
-    def _attempt(self, day: date) -> DigestAttempt | None:
-        return self._load().days.get(day.isoformat())
+    def _record_interruption(self, day: date, started: datetime) -> None:
+        """Let the next try begin at once. The channel has not failed, so it gets no backoff."""
+
+        def interrupt(attempts: DigestAttempts) -> DigestAttempts | None:
+            attempt = attempts.days.get(day.isoformat())
+            if attempt is None or (attempt.state, attempt.at) != ("sending", started):  # another process has taken over
+                return None
+            return attempts.with_attempt([day], replace(attempt, is_interrupted=True))
+
+        DIGEST_ATTEMPTS.update(self.index, self.key, interrupt)
 
     def _load(self) -> DigestAttempts:
         return DIGEST_ATTEMPTS.get(self.index, self.key) or DigestAttempts(self.channel)

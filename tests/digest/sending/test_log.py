@@ -1,9 +1,12 @@
 """The record of which digests a channel has received."""
 
+from dataclasses import replace
+
 import pytest
 
 from aggregator.channels.message import Message, NotDelivered, Unsubscribed
 from aggregator.digest.sending.log import FIRST_BACKOFF, MAX_AHEAD, SENDING_TIMEOUT, DigestAttempt, DigestLog
+from aggregator.utils.store.holder import LeaseHolder
 from tests.support.durations import DAY, MINUTE
 from tests.support.newsroom import NOON
 
@@ -128,3 +131,32 @@ def test_a_failure_is_recorded_before_a_channel_that_wants_no_more_is_suspended(
         log.send_once(TODAY, MESSAGE, NOON, refuse, lambda _: states.append(log.get_state(TODAY)))
     assert states == expected
     assert log.get_state(TODAY) == "failed"
+
+
+def test_after_ctrl_c_the_next_try_sends_at_once_with_the_same_id(log):
+    def interrupt(message):
+        raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        log.send_once(TODAY, MESSAGE, NOON, interrupt, pytest.fail)
+    assert (log.was_sent(TODAY, NOON), log.is_failing(), log.is_unfinished(TODAY)) == (False, False, True)
+    assert log.record_start(TODAY, "second", NOON, resend=False, ignore_backoff=False) == "first"
+    assert start(log) is None
+
+
+def test_ctrl_c_does_not_end_the_attempt_of_a_process_that_has_taken_over(log):
+    def hang_and_interrupt(message):
+        log.record_start(TODAY, "second", NOON + SENDING_TIMEOUT, resend=False, ignore_backoff=True)
+        raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        log.send_once(TODAY, MESSAGE, NOON, hang_and_interrupt, pytest.fail)
+    assert log.get_attempt(TODAY).is_in_progress(NOON + SENDING_TIMEOUT)
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_in_progress"), [({}, True), ({"started": "1"}, False), ({"started": "1", "namespace": "far"}, True)]
+)
+def test_an_attempt_ends_with_its_process_if_that_ran_on_this_machine(changes, is_in_progress):
+    attempt = DigestAttempt("sending", "id", NOON, sender=replace(LeaseHolder.current(), **changes))
+    assert attempt.is_in_progress(NOON) is is_in_progress
