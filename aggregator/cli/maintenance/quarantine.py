@@ -9,6 +9,7 @@ from rich.console import Console
 
 from aggregator.cli.arguments.options import DetailFormat, ListFormat, Verbose, Yes
 from aggregator.cli.arguments.project_index import print_empty_result
+from aggregator.cli.crawling.replay_gaps import exit_if_incomplete
 from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.formatting import format_time, pluralize
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
@@ -18,6 +19,7 @@ from aggregator.index import open_configured_index
 from aggregator.pipeline.archive import quarantine, runs
 from aggregator.pipeline.archive.quarantine import QuarantinedPage
 from aggregator.pipeline.archive.runs import QUARANTINE
+from aggregator.pipeline.reprocess.unfinished import ReplayGaps
 from aggregator.pipeline.stats.history import end_empty_quarantines
 from aggregator.reading import charset
 from aggregator.runs import replay as replay_files
@@ -87,6 +89,8 @@ def replay_pages(
 ) -> None:
     """Run quarantined pages through the pipeline again. Pages that still fail stay in quarantine.
 
+    Exits with status 3 if a page fails again, or if another process is using a file of the quarantine.
+
     Examples:
 
         aggregator quarantine replay
@@ -97,12 +101,16 @@ def replay_pages(
     console = Console(stderr=True)
     log.start(console, "INFO" if verbose else config.log_level)
     folder = config.archive_dir
-    paths = (quarantine.move_to_new_file(folder, ids),) if ids else runs.unlocked_files(folder, QUARANTINE)
+    paths = (quarantine.move_to_new_file(folder, ids),) if ids else runs.list_files(folder, QUARANTINE)
     if not paths:
         print_empty_result(config, "nothing is in quarantine")
         return
-    progress.print_report(console, replay_files(config, paths))
+    gaps = ReplayGaps()
+    counts = replay_files(config, paths, gaps=gaps)
+    gaps.failed_pages = sum(each.quarantined for each in counts.values())  # including those that a crawl had failed on
+    progress.print_report(console, counts)
     _update_site_statuses(config)
+    exit_if_incomplete(gaps)
 
 
 @app.command()

@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Collection, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
@@ -12,8 +13,11 @@ from aggregator.model import Page
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.page_removal import remove_pages
 from aggregator.pipeline.archive.runs import QUARANTINE, ArchiveWriter
+from aggregator.utils.files import save
 
 ID_CHARS = 10  # among a thousand pages, the chance of a collision is one in two million
+REPLAY_NOTE = " (first failed in a replay)"  # ends the error of a page that its crawl could process
+DROPPED_FILE = "dropped.txt"  # in the quarantine folder; it has the ids of the pages that the user has given up
 log = logging.getLogger(__name__)
 
 
@@ -48,7 +52,12 @@ def find(folder: Path, ids: Collection[str]) -> tuple[QuarantinedPage, ...]:
 
 def drop(folder: Path, ids: Collection[str]) -> int:
     """Delete pages from the quarantine, and return how many. Raises BadInput, ArchiveFull."""
-    return _remove(find(folder, ids))
+    pages = find(folder, ids)
+    count = _remove(pages)
+    dropped_ids = _load_dropped_ids(folder).union(page.id for page in pages)
+    with suppress(BadInput):  # a full disk must not keep pages from being dropped
+        save(folder / QUARANTINE / DROPPED_FILE, [f"{id}\n" for id in sorted(dropped_ids)])
+    return count
 
 
 def move_to_new_file(folder: Path, ids: Collection[str]) -> Path:
@@ -72,14 +81,38 @@ def _remove(pages: Collection[QuarantinedPage]) -> int:
     return sum(remove_pages(path, lambda record: _page_id(record.page) in ids) for path in paths)
 
 
+def _load_dropped_ids(folder: Path) -> set[str]:
+    try:
+        return set((folder / QUARANTINE / DROPPED_FILE).read_text(encoding="ascii", errors="replace").split())
+    except OSError:  # there are none, or a replay reports these pages once more
+        return set()
+
+
+def _load_expected_failures(folder: Path) -> set[str]:
+    """Return the ids of the pages that a crawl has put into quarantine, and of those that the user has dropped."""
+    ids = _load_dropped_ids(folder)
+    for path in runs.list_files(folder, QUARANTINE):  # including the one that this process is replaying
+        with suppress(OSError):  # another process may have moved it
+            records = runs.read_records(path)
+            ids.update(_page_id(record.page) for record in records if not record.error.endswith(REPLAY_NOTE))
+    return ids
+
+
 def _page_id(page: Page) -> str:
     return sha256(f"{page.fetched.isoformat()} {page.requested} {page.url}".encode()).hexdigest()[:ID_CHARS]
 
 
 class FailedPages:
-    """The quarantine file of one run, and the tracebacks that the run has logged."""
+    """The quarantine file of one run, and the tracebacks that the run has logged.
+
+    is_replay: set this if the user has asked for a replay, so that its failures can be told from those of crawls.
+    new_failures: the ids of the pages on which such a replay has failed, although their crawl had not.
+    """
 
     def __init__(self, archive_dir: Path) -> None:
+        self.is_replay = False
+        self.new_failures: set[str] = set()
+        self._expected_failures: set[str] = set()
         self._archive_dir = archive_dir
         self._file: ArchiveWriter | None = None  # opened for the first page, because most runs have none
         self._lock = Lock()
@@ -89,7 +122,12 @@ class FailedPages:
         """Write a page to the quarantine file, with its error. Any thread may call this. Raises ArchiveFull."""
         with self._lock:
             if self._file is None:
+                if self.is_replay:
+                    self._expected_failures = _load_expected_failures(self._archive_dir)
                 self._file = ArchiveWriter(self._archive_dir, QUARANTINE)
+        if self.is_replay and _page_id(page) not in self._expected_failures:
+            self.new_failures.add(_page_id(page))
+            error += REPLAY_NOTE
         self._file.write(page, error)
 
     def log_traceback(self, page: Page, pipeline: str, error: BaseException) -> None:

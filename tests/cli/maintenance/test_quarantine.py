@@ -80,7 +80,7 @@ def test_one_page_is_replayed_and_the_other_stays(run: CliRunner, quarantine: Pa
 
 def test_a_page_that_fails_again_keeps_its_id(run: CliRunner, quarantine: Path) -> None:
     before = get_ids_by_slug(run)
-    assert run("quarantine", "replay").returncode == 0
+    assert run("quarantine", "replay").returncode == 3
     assert get_ids_by_slug(run) == {"bad": before["bad"]}
 
 
