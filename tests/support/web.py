@@ -136,10 +136,10 @@ def make_client(app: FastAPI) -> TestClient:
 
 
 @contextmanager
-def run_web_server(index: Index) -> Iterator[str]:
+def run_web_server(index: Index, **settings: object) -> Iterator[str]:
     """Serve the application on a loopback port, and yield its URL."""
     with listen("127.0.0.1", 0) as listener, ThreadPoolExecutor(1) as executor:
-        server = create_server(make_app(index))
+        server = create_server(make_app(index, **settings))
         future = executor.submit(server.run, [listener])
         try:
             yield f"http://127.0.0.1:{listener.getsockname()[1]}"
