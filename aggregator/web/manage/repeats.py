@@ -24,8 +24,8 @@ def identify_submission(form: SubmittedForm, target: str = "") -> str:
     return blake2b(content.encode(), digest_size=6).hexdigest()
 
 
-def claim_test(store: KeyValueStore, key_name: str, submission: str) -> bool:
-    """Record that a key asks for a test message. Return False if it has done so with this submission before."""
+def claim_submission(store: KeyValueStore, key_name: str, submission: str) -> bool:
+    """Record that a key asks for a message to be sent. Return False if it has done so with this submission before."""
     is_new = False
 
     def add(earlier: list[str]) -> list[str] | None:
@@ -33,11 +33,20 @@ def claim_test(store: KeyValueStore, key_name: str, submission: str) -> bool:
         is_new = submission not in earlier
         return [*earlier, submission][-DAILY_LIMIT:] if is_new else None
 
-    REQUESTED_TESTS.update(store, f"{key_name} requested tests", add, [])
+    REQUESTED_TESTS.update(store, _build_key(key_name), add, [])
     return is_new
 
 
-def release_test(store: KeyValueStore, key_name: str, submission: str) -> None:
-    """Let a submission that has sent no test be tried again."""
-    key = f"{key_name} requested tests"
+def is_claimed(store: KeyValueStore, key_name: str, submission: str) -> bool:
+    """Return whether a submission was claimed and has not been released."""
+    return submission in (REQUESTED_TESTS.get(store, _build_key(key_name)) or ())
+
+
+def release_submission(store: KeyValueStore, key_name: str, submission: str) -> None:
+    """Let a submission be tried again."""
+    key = _build_key(key_name)
     REQUESTED_TESTS.update(store, key, lambda earlier: [other for other in earlier if other != submission], [])
+
+
+def _build_key(key_name: str) -> str:
+    return f"{key_name} requested tests"

@@ -3,6 +3,7 @@ from typing import Any
 import pytest
 
 from aggregator.config import Config
+from aggregator.digest import drafts
 from aggregator.operations.jobs import maintenance
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.forms import DRAFT_PATH, FormUser, get_notices, list_lead_outlets, parse_last_mail
@@ -69,6 +70,35 @@ def test_a_digest_sent_early_is_sent_once_and_later_stories_go_into_the_next(
     assert len(mailbox.mails) == 2
     assert list_lead_outlets(parse_last_mail(mailbox)) == ["late"]
     assert (settings["digest_dir"] / "digest-2026-11-20.html").exists()
+
+
+@pytest.mark.parametrize("typed", [{}, {"intro": "Good morning"}])
+def test_a_second_click_on_send_says_that_the_digest_is_being_sent(
+    user: FormUser, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch, typed: dict[str, str]
+) -> None:
+    user.sign_in()
+    page = user.open(DRAFT_PATH)
+    send_draft, answers = drafts.send_draft, []
+
+    def send_between_clicks(*arguments: Any, **options: Any) -> Any:
+        answers.append(user.press(page, "Send to all", **typed))
+        outcomes = send_draft(*arguments, **options)
+        answers.append(user.press(page, "Send to all", **typed))
+        return outcomes
+
+    monkeypatch.setattr(drafts, "send_draft", send_between_clicks)
+    assert "Sent to readers@example.org" in get_notices(user.press(page, "Send to all", **typed))
+    assert [get_text(answer.find(".//h1")).endswith("is being sent") for answer in answers] == [True, True]
+    assert len(mailbox.mails) == 1
+
+
+def test_enter_keeps_the_address_for_a_test_and_sends_nothing(user: FormUser, mailbox: Mailbox) -> None:
+    user.sign_in()
+    page = user.press(user.open(DRAFT_PATH), "Save the line", action="", intro="Good morning", to="ada@example.org")
+    assert "choose “Send a test”" in get_notices(page)
+    assert page.get_element_by_id("to").value == "ada@example.org"
+    assert "Good morning" in get_text(user.open(DRAFT_PATH))
+    assert mailbox.mails == []
 
 
 def test_a_draft_that_has_changed_or_failed_to_send_stays_open(
