@@ -183,3 +183,14 @@ def test_a_name_that_is_also_a_word_is_added_with_its_capital(run, index):
     index.refresh()
     run("people", "newcomers", "Lantern", "--accept")
     assert [person.name for person in load(Config.load().people_file).lookup("Lantern")] == ["Lantern"]
+
+
+def test_only_the_command_line_advises_a_command_for_an_unlisted_name(run, index):
+    advice = "`aggregator people newcomers 'Odile Merrowick' --accept`"
+    assert advice in run("search", "--celebrity", "Odile Merrowick").stderr
+    assert advice in run("watch", "add", "one", 'about:"Odile Merrowick"', "--to", "feed").stderr
+    client = make_client(make_app(index))
+    for path in ("/search", "/api/v1/search"):
+        text = client.get(path, params={"celebrity": "Odile Merrowick"}).text
+        assert HOW_TO_ADD in text
+        assert "aggregator people" not in text

@@ -9,6 +9,7 @@ from aggregator.cli.arguments.selection import Selection, parse_date_range
 from aggregator.cli.stories.results import format_facets, format_near_matches, format_total, print_results
 from aggregator.cli.stories.search_options import SearchFormat
 from aggregator.cli.terminal.formatting import format_time
+from aggregator.cli.terminal.notes import print_note
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.index import Hit, Index, Search
 from aggregator.index.query.nodes import Between, Everything, Node, Words
@@ -44,7 +45,7 @@ class SearchPrinter:
         """Print the notes and the advice, then the stories or their counts, and hints if there are none."""
         index, clock = self.context.index, self.context.now()
         for note in (*_query_notes(result, self.context), *advice):
-            print_message(f"note: {note}")
+            print_note(note)
         shown_hits = result.near.response.hits if result.near else result.response.hits
         listed = [hit.story for hit in shown_hits if self.output_format == "table"]
         is_past = result.interpretation.looks_back
@@ -192,7 +193,7 @@ def _print_histogram(
     counted = choose_counted_range(index, Search(query, stand_ins=tuple(stand_ins)), clock, unit, query, date_range)
     periods = count_over_time(index, query, clock, unit, counted.between, stand_ins)
     for note in counted.notes:
-        print_message(f"note: {note}")
+        print_note(note)
     if output_format == "table":
         print_lines(_bar_chart(periods, unit, clock))
     elif output_format == "csv":

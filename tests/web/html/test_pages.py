@@ -344,3 +344,27 @@ def test_other_date_formats_redirect_to_the_canonical_digest_url(client: TestCli
 
 def test_an_invalid_month_returns_400_with_a_hint(client: TestClient) -> None:
     assert "'dec' is not a month; write it as 2026-11" in get_text(get_page(client, "/digests?month=dec", 400))
+
+
+@pytest.mark.parametrize(
+    ("menu", "value", "name"),
+    [
+        ("celebrity", "odalys-merrowick", "Odalys Merrowick"),
+        ("site", "quay", "quay"),
+        ("language", "de", "Deutsch"),
+        ("happening", "married", "Wedding talk"),
+    ],
+)
+def test_a_chosen_filter_without_stories_stays_in_its_menu(
+    client: TestClient, menu: str, value: str, name: str
+) -> None:
+    page = get_page(client, f"/?day=2020-01-01&{menu}={value}")
+    (option,) = page.xpath(f"//select[@name='{menu}']/option[@selected]")
+    assert (option.get("value"), option.text) == (value, name)
+
+
+@pytest.mark.parametrize("query", ["url:showbiz", 'url:showbiz "><b>ferry"'])
+def test_a_refused_query_stays_in_the_search_box(client: TestClient, query: str) -> None:
+    response = client.get("/search", params={"q": query})
+    assert response.status_code == 400
+    assert html.fromstring(response.text).get_element_by_id("q").value == query
