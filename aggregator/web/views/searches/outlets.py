@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from aggregator.errors import BadInput
 from aggregator.index.query.nodes import Exact, Node, any_of, wanted_values
@@ -11,6 +12,7 @@ from aggregator.search.sites import find_sites, map_names_to_sites, normalise_na
 from aggregator.web.context import AppContext
 from aggregator.web.requests.parameters import MAX_VALUES, SearchParams, run_search
 from aggregator.web.views.schemas import FacetCount
+from aggregator.web.views.searches.listings import list_first_page
 
 NAMES_TTL_S = 60
 MAX_LOOKED_UP_SITES = 30  # it takes a search to find the name of a site without a spec
@@ -34,7 +36,8 @@ def suggest_outlet_search(context: AppContext, params: SearchParams, result: Sea
         return None
     rest, sites = found
     within = params.model_copy(update={"q": rest, "site": tuple(sites[:MAX_VALUES])})
-    total = run_search(within, context, limit=0, highlighted=False, is_by_event=False).response.total
+    count = partial(run_search, context=context, limit=0, highlighted=False, is_by_event=False)
+    total = list_first_page(context, within, count).result.response.total
     return OutletSearch(context.site_name(sites[0]), within.url("/search"), total) if total else None
 
 
