@@ -7,6 +7,7 @@ from textwrap import shorten
 from typing import Literal, get_args
 
 from aggregator.model import HEADLINE, Fetch, Notice, NoticeKind, Revision, Story
+from aggregator.revisions.note_forms import is_editors_note
 
 Mark = Literal["removed", "retracted", "corrected", "silent", "headline"]
 MARKS: tuple[Mark, ...] = get_args(Mark)
@@ -60,14 +61,14 @@ def text_before_retraction(story: Story) -> Story | Revision:
 
 
 def date_notices(fetches: Mapping[datetime, Fetch], texts: Mapping[str, Revision], new: Story) -> dict[datetime, Fetch]:
-    """Give the corrections and retractions of a fetched story to the earlier fetches whose texts already print them.
+    """Give a story's corrections, retractions and editor's notes to the earlier fetches whose texts print them.
 
     The rules of that time may have missed a notice, which must not count as new when a recheck finds it.
     fetches: by time. texts: by hash.
     """
     dated = dict(fetches)
     for notice in new.notices:
-        if notice.kind == "update":
+        if notice.kind == "update" and not is_editors_note(notice.text, new.publisher):
             continue
         hashes = {text_hash for text_hash, text in texts.items() if _prints(text, notice)}
         for at, fetch in dated.items():

@@ -10,6 +10,7 @@ from aggregator.digest.contents.changes import find_changes
 from aggregator.index.query.nodes import Everything, Words
 from aggregator.pipeline.archive import runs
 from aggregator.revisions.marks import story_marks
+from aggregator.revisions.notes import find_notes
 from aggregator.runs import replay
 from aggregator.utils.days import Clock
 from tests.support import inline_crawl
@@ -72,6 +73,7 @@ def earlier_release():
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("aggregator.reading.notices.find_notices", lambda *lines, **details: ())
         patch.setattr("aggregator.pipeline.rechecks.withdrawals.find_withdrawal", lambda *arguments: None)
+        patch.setattr("aggregator.pipeline.rechecks.withdrawals.find_note_in_place", lambda *arguments: None)
         patch.setattr("aggregator.revisions.edits.find_added_notes", lambda *arguments: ())
         yield
 
@@ -131,6 +133,24 @@ def test_a_wall_leaves_the_story_alone(history, outlet, page):
     assert crawl(history) == []
     assert get_marks(history) == []
     assert history.stories()[0].body == text
+
+
+@pytest.mark.parametrize("keeps_text", [True, False])
+def test_a_note_is_quoted_without_a_mark_or_an_alert_until_the_page_drops_it(history, outlet, keeps_text):
+    note = "Editor's note: This story is under review."
+    post = outlet.publish()
+    crawl(history, 5)
+    paragraphs = post.paragraphs
+    post.paragraphs = [note, *paragraphs] if keeps_text else [note]
+    assert crawl(history) == []
+    (story,) = history.stories()
+    assert ([each.text for each in find_notes(story)], get_marks(history)) == ([note], [])
+    history.rebuild()
+    replay_all(history)
+    assert history.stories() == [story]
+    post.paragraphs = paragraphs
+    crawl(history, 360)
+    assert find_notes(history.stories()[0]) == []
 
 
 def test_a_rewrite_that_quotes_the_retraction_of_another_outlet_is_not_withdrawn(history, outlet):

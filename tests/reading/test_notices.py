@@ -56,6 +56,11 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("retraction", "Nous avons décidé de retirer cet article."),
     ("retraction", "Abbiamo deciso di ritirare questo articolo."),
     ("retraction", "Retratação: a cantora não foi presa."),
+    ("retraction", "A magazine reported in May that he had quit music. This story has since been retracted."),
+    ("retraction", "Editor's note: This article did not meet our editorial standards and has been retracted."),
+    ("retraction", "UPDATE (May 4, 3:15 pm): This story has been withdrawn by the agency."),
+    ("retraction", "This story was wrong and was later withdrawn."),
+    ("update", "Editor's note: This story discusses grief."),
     ("correction", "An earlier version misstated her age."),
     ("correction", "QuayLantern.com reported in May that she had left. We are happy to make clear that she has not."),
     ("correction", "An article on 4 May said that she was fined. We apologise to her."),
@@ -65,8 +70,13 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
 NON_NOTICES = (
     "We are temporarily retracting this article while we review it.",
     "In her lawsuit against the magazine, the actress says this article falsely accused her of assault.",
-    "A magazine reported in May that he had quit music. This story has since been retracted.",
-    "Editor's note: This story discusses grief.",
+    "This article has not been retracted.",
+    "This story was never retracted.",
+    "This story was withdrawn from the school's anthology.",
+    "This story was checked and has not been withdrawn.",
+    "This story was wrong and was temporarily withdrawn.",
+    "Editor's note: Sign up for our newsletter.",
+    "Editor's note: This story contains spoilers.",
     "An earlier version of the song was sadder.",
     "Correction facilities are full: a list",
     "Corrections officer Ida Umber sings.",
@@ -170,17 +180,36 @@ def test_a_paragraph_that_another_introduces_is_a_quotation() -> None:
 @pytest.mark.parametrize(
     ("line", "place", "is_notice"),
     [
-        ("This story has been retracted by Harbour Media.", 0, True),
-        ("This story has been retracted by Harbour Media.", 4, False),
-        ("She was never ill. This story has been retracted.", 4, True),
-        ("She was never ill. This story has been retracted.", 2, False),
-        ("Update: She was never ill. This story has been retracted.", 2, True),
-        ("She was never ill. This article has been retracted.", 2, True),
+        ("This report has been retracted by Harbour Media.", 0, True),
+        ("This report has been retracted by Harbour Media.", 4, False),
+        ("She was never ill. This report has been retracted.", 4, True),
+        ("She was never ill. This report has been retracted.", 2, False),
+        ("Update: She was never ill. This report has been retracted.", 2, True),
     ],
 )
 def test_the_place_of_a_paragraph_tells_which_story_it_means(line, place, is_notice) -> None:
     body = [*STORY[:place], line, *STORY[place:]]
     assert bool(find_notices(body, body=body)) == is_notice
+
+
+@pytest.mark.parametrize("place", [0, 2, 4])
+@pytest.mark.parametrize(
+    "line", ["The claim was false. This story was retracted.", "This article was later retracted."]
+)
+def test_a_plain_retraction_counts_wherever_it_stands(line, place) -> None:
+    body = [*STORY[:place], line, *STORY[place:]]
+    assert find_notices(body, body=body) == (Notice("retraction", line),)
+
+
+@pytest.mark.parametrize(("start", "is_notice"), [("", True), ("“", False)])
+def test_a_plain_retraction_counts_at_the_end_of_a_long_paragraph_unless_that_is_quoted(start, is_notice) -> None:
+    notices = find_notices([start + "She sang all night. " * 50 + "This story was retracted."])
+    assert notices == (Notice("retraction", "This story was retracted."),) * is_notice
+
+
+def test_a_label_on_a_line_of_its_own_is_joined_with_its_note() -> None:
+    notices = find_notices(["Editor’s note", "Two quotations were taken out.", *STORY])
+    assert notices == (Notice("update", "Editor’s note: Two quotations were taken out."),)
 
 
 def test_an_apology_in_the_middle_of_a_story_is_no_notice() -> None:

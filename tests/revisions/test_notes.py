@@ -1,47 +1,232 @@
-"""A paragraph with the form of a note is quoted beneath the headline, whatever it says."""
+"""A paragraph with the form of a note is quoted beneath the headline, whatever it says. A plug or a wall is not."""
 
 from dataclasses import replace
 from datetime import timedelta
+from itertools import permutations
 
-from aggregator.model import Notice
-from aggregator.revisions.merge import merge_story
+import pytest
+
+from aggregator.model import Edit
+from aggregator.reading.extract import text_hash
+from aggregator.reading.notices import find_notices
+from aggregator.revisions.marks import story_marks
+from aggregator.revisions.merge import merge_story, retag
 from aggregator.revisions.notes import find_notes
 from aggregator.search.ranking.caveats import find_caveats
-from tests.support.newsroom import make_full_story
-from tests.support.stories import unique_body
+from tests.support.newsroom import BODY, NOON, make_full_story
 
-FIRST = replace(make_full_story("ferry", body=unique_body("ferry")), publisher="Quay Lantern")
+OUTLET = "Quay Lantern"
+STORY = [
+    *BODY.split("\n\n"),
+    *(f"On day {day} the shop of Odalys Merrowick sold {day}00 loaves to people from the town." for day in range(1, 7)),
+]
 COMPLAINT = "This article is the subject of a legal complaint."
-UPDATE = "Update: The ferry has since left the harbour."
-CORRECTION = Notice("correction", "Correction: The ferry is leased, and was not bought.")
+UPDATE = "Update: The bakery has since closed."
+CORRECTION = "Correction: The bakery is leased."
+NOTES = (
+    COMPLAINT,
+    "This article is the subject of a legal complaint by Odalys Merrowick",
+    "We can no longer vouch for this story.",
+    "We got this wrong.",
+    "We have since learned that Merrowick owns no shop.",
+    "We previously reported that she paid in cash. That is not the case.",
+    "* Odalys Merrowick has asked us to point out that the shop is her cousin's.",
+    "[Ed.: The harbour office has no record of the sale.]",
+    "Note to readers: The account below rests on a single source.",
+    "Transparenzhinweis: Für den Kaufpreis gibt es keine Belege.",
+    "Editor's note: The story that you have read here was untrue.",
+)
+OTHER_ADDITIONS = (
+    "Merrowick will open a second shop in May.",
+    "“We are thrilled with this story,” Merrowick wrote on Friday.",
+    "We have reached out to Merrowick for comment.",
+    "This is a developing story. Please check back for updates.",
+    "We are hiring reporters in two towns.",
+    "We love the shop of Odalys Merrowick.",
+    "Got a story about Merrowick? We pay for tips.",
+    "If you buy something through a link in this article, we may earn a commission.",
+    "Editor's note: Sign up for our newsletter.",
+    "This article is free thanks to our members. Support us today.",
+    "Proud: Merrowick cuts a loaf (in May)",
+    "Quay Lantern previously reported that she had sold a yacht.",
+    "This post has two million likes.",
+)
+WALLS = (
+    "This story is part of Lantern Plus. Plans start at $1 a week, and can be cancelled at any time.",
+    "Our full report on Odalys Merrowick is reserved for paying supporters.",
+    "Want the whole story on Odalys Merrowick? Join Lantern Plus today.",
+    "Editor's note: This story about Odalys Merrowick is available to subscribers only.",
+    "Sorry, we could not load this story about Odalys Merrowick. Please refresh the page.",
+    "To our readers: We are moving to a new home. Everything will be back on Monday.",
+    "Il vous reste 82 % de cet article à lire. La suite est réservée aux membres.",
+)
 
 
-def recheck(story, *paragraphs, notices=()):
-    """Return the story after a fetch that finds these paragraphs."""
-    body = "\n\n".join(paragraphs)
-    later = replace(FIRST, body=body, text_hash=body, notices=notices, fetched=story.fetched + timedelta(hours=1))
-    return merge_story(story, later)
+def fetch(paragraphs, hours, beside=()):
+    """Return the story of a page with these paragraphs. beside: the lines that it prints outside the text."""
+    story = make_full_story(body="\n\n".join(paragraphs), fetched=NOON + timedelta(hours=hours), publisher=OUTLET)
+    notices = find_notices([*paragraphs, *beside], body=paragraphs, outlet=OUTLET)
+    return replace(story, notices=notices, text_hash=text_hash(story.title, story.body))
 
 
-def add(*paragraphs, notices=()):
-    return recheck(merge_story(None, FIRST), FIRST.body, *paragraphs, notices=notices)
+def merge_all(fetches):
+    story = None
+    for each in fetches:
+        story = merge_story(story, each)
+    return story
+
+
+def edit(*texts):
+    """Return the story after its page has had each of these texts."""
+    return merge_all(fetch(text, hours) for hours, text in enumerate((STORY, *texts)))
+
+
+def list_texts(story):
+    return [note.text for note in find_notes(story)]
 
 
 def list_quotes(story):
     return [(quote.heading, quote.text) for quote in find_caveats(story).quotes if quote.kind == "note"]
 
 
-def test_a_note_is_quoted_under_a_heading_that_claims_nothing():
-    assert list_quotes(add(COMPLAINT)) == [("Note by its outlet", COMPLAINT)]
+@pytest.mark.parametrize("place", [0, len(STORY)])
+@pytest.mark.parametrize("note", NOTES)
+def test_an_added_note_is_quoted_and_its_edit_is_neither_minor_nor_silent(note, place):
+    story = edit([*STORY[:place], note, *STORY[place:]])
+    assert list_quotes(story) == [("Note by its outlet", note)]
+    assert [(each.kind, each.is_minor) for each in story.edits] == [("updated", False)]
+    assert list(story_marks(story)) == []
 
 
-def test_the_words_of_a_correction_are_quoted():
-    assert list_quotes(add(CORRECTION.text, notices=(CORRECTION,))) == [("Corrected by its outlet", CORRECTION.text)]
+@pytest.mark.parametrize("paragraph", OTHER_ADDITIONS)
+def test_news_routine_and_plugs_are_no_notes(paragraph):
+    assert find_notes(edit([*STORY, paragraph])) == []
 
 
-def test_a_note_about_the_article_differs_from_an_update():
-    assert [note.is_about_article for text in (COMPLAINT, UPDATE) for note in find_notes(add(text))] == [True, False]
+def test_the_statement_of_somebody_else_is_no_note():
+    assert find_notes(edit([*STORY, "The family released a statement.", "We did not ask Merrowick to bake."])) == []
 
 
-def test_a_note_goes_when_the_page_drops_it():
-    assert find_notes(recheck(add(COMPLAINT), FIRST.body)) == []
+def test_in_the_middle_of_a_text_a_note_needs_a_label_or_must_speak_of_the_article():
+    found = [list_texts(edit([*STORY[:4], text, *STORY[4:]])) for text in (UPDATE, COMPLAINT, "We got this wrong.")]
+    assert found == [[UPDATE], [COMPLAINT], []]
+
+
+def test_a_note_inside_an_old_paragraph_is_quoted_without_it():
+    assert list_texts(edit([f"{STORY[0]} {COMPLAINT}", *STORY[1:]])) == [COMPLAINT]
+
+
+def test_a_note_has_its_heading_and_its_further_paragraphs_but_no_plug():
+    story = edit([*STORY, "Editor's note", "One source was invented.", "She owns no shop.", "Follow us for more news."])
+    assert list_texts(story) == ["Editor's note: One source was invented. She owns no shop."]
+
+
+def test_a_reworded_note_is_quoted_in_its_new_words():
+    reworded = "This article is the subject of a second legal complaint."
+    assert list_texts(edit([COMPLAINT, *STORY], [reworded, *STORY])) == [reworded]
+
+
+@pytest.mark.parametrize("note", [COMPLAINT, UPDATE, "Editor's note: One source was invented."])
+def test_a_note_stays_through_edits_and_walls_and_goes_when_the_page_drops_it(note):
+    noted = [*STORY, note]
+    assert list_texts(edit(noted, ["She sang.", *noted], [STORY[0], WALLS[0]])) == [note]
+    assert list_texts(edit(noted, STORY)) == []
+
+
+def test_at_the_first_fetch_only_an_editors_label_makes_a_note():
+    labelled = "Editor's note: The writer is her cousin."
+    assert list_texts(merge_all([fetch([labelled, COMPLAINT, *STORY, UPDATE], 0)])) == [labelled]
+
+
+def test_a_note_beside_the_text_is_quoted_but_a_teaser_is_not():
+    note = "Editor's note: One source was invented."
+    assert list_texts(merge_all([fetch(STORY, 0), fetch(STORY, 1, [note, "UPDATE: A singer buys a boat."])])) == [note]
+
+
+def test_an_editors_note_that_an_earlier_release_missed_is_not_new():
+    text = ["Editor's note: The writer is her cousin.", *STORY]
+    (note,) = find_notes(merge_all([replace(fetch(text, 0), notices=()), fetch(text, 1)]))
+    assert note.at == NOON
+
+
+def test_retagging_finds_the_note_of_an_edit_that_was_stored_as_silent():
+    story = edit([COMPLAINT, *STORY])
+    stored = replace(story, edits=(Edit(2, story.revised, "silent", 0.1, True),))
+    assert list_texts(retag(stored, stored)) == [COMPLAINT]
+
+
+def test_a_note_about_the_article_comes_before_later_updates():
+    story = edit(
+        [COMPLAINT, *STORY], [COMPLAINT, *STORY, UPDATE], [COMPLAINT, *STORY, UPDATE, "Update: It is open again."]
+    )
+    assert list_texts(story) == [COMPLAINT, "Update: It is open again."]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_about_article"),
+    [
+        (COMPLAINT, True),
+        ("We got this wrong.", True),
+        ("Update: This story no longer names the buyer.", True),
+        (UPDATE, False),
+        ("This story has been updated with a statement.", False),
+    ],
+)
+def test_a_note_about_the_article_differs_from_an_update(text, is_about_article):
+    assert [note.is_about_article for note in find_notes(edit([*STORY, text]))] == [is_about_article]
+
+
+def test_each_correction_is_quoted_once_and_the_latest_first():
+    second = "Correction: It opened on Monday."
+    story = edit([*STORY, CORRECTION], [*STORY, CORRECTION, second])
+    assert list_quotes(story) == [("Corrected by its outlet", second), ("Corrected by its outlet", CORRECTION)]
+
+
+def test_a_label_on_a_line_of_its_own_is_no_second_correction():
+    text = "An earlier version of this story misstated the day."
+    assert list_texts(edit([*STORY, "Correction:", text])) == [text]
+
+
+def test_a_correction_is_quoted_for_as_long_as_its_mark_stays():
+    assert list_texts(edit([*STORY, CORRECTION], STORY)) == [CORRECTION]
+
+
+def test_a_retraction_is_not_quoted_as_a_note_too():
+    story = edit(["Editor's note: This article did not meet our standards and has been retracted.", *STORY])
+    assert (list(story_marks(story)), find_notes(story)) == (["retracted"], [])
+
+
+@pytest.mark.parametrize("kept", [0, 1, 3])
+@pytest.mark.parametrize("wall", WALLS)
+def test_a_wall_is_no_note_and_replaces_no_text(wall, kept):
+    for fetches in permutations((fetch(STORY, 0), fetch([*STORY[:kept], wall], 1, ["Updated 4 May, 10:15"]))):
+        story = merge_all(fetches)
+        assert (story.body, story.edits, find_notes(story)) == ("\n\n".join(STORY), (), [])
+
+
+@pytest.mark.parametrize("kept", [0, 1, 2])
+def test_a_note_in_the_place_of_the_story_is_quoted(kept):
+    note = "We could not verify this story."
+    assert list_texts(edit([*STORY[:kept], note])) == [note]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        [STORY[0], "She has since denied that the shop is hers, and her agent has shown the lease to reporters."],
+        ["Odalys Merrowick has closed her bakery, as she told her subscribers on Monday."],
+        ["Odalys Merrowick has closed her bakery after a fire. " * 5, "Subscribe for more news."],
+    ],
+)
+def test_a_shorter_version_of_the_story_is_no_wall(text):
+    assert edit(text).body == "\n\n".join(text)
+
+
+def test_any_history_quotes_only_what_the_page_has_in_whatever_order_it_is_merged(rng):
+    for _ in range(20):
+        texts = [[*STORY, *rng.sample((*NOTES, *OTHER_ADDITIONS), rng.randrange(3))] for _ in range(3)]
+        fetches = [fetch(text, hours) for hours, text in enumerate((STORY, *texts))]
+        story = merge_all(fetches)
+        page = " ".join(story.body.split())
+        assert all(note.text.removesuffix(" …") in page for note in find_notes(story))
+        assert find_notes(merge_all(rng.sample(fetches, len(fetches)))) == find_notes(story)

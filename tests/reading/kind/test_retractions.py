@@ -19,6 +19,20 @@ def test_a_retracted_story_keeps_its_text_and_the_notice(paragraphs, head):
 
 
 @pytest.mark.parametrize(
+    ("sentence", "kinds"),
+    [
+        ("This story was withdrawn by the agency.", ["retraction"]),
+        ("This story was not retracted.", []),
+        ("This story was temporarily withdrawn.", []),
+        ("This story was withdrawn from a contest.", []),
+    ],
+)
+def test_a_short_story_of_one_paragraph_is_kept_with_a_sentence_on_its_retraction(sentence, kinds):
+    story = extract_story(make_article(f"<p>{' '.join(PARAGRAPHS[:3])} {sentence}</p>", DATE))
+    assert [notice.kind for notice in story.notices] == kinds
+
+
+@pytest.mark.parametrize(
     "rest", ["", "Our standards are explained on another page, where readers can also send a complaint to the editor."]
 )
 def test_a_retraction_in_place_of_the_story_is_a_removal(rest):
