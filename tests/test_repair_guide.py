@@ -98,7 +98,13 @@ def site():
 
 
 def test_each_section_has_a_test():
-    assert list(SECTIONS) == ["Junk", "A redesign or a bad selector", "A wrong person", "A wrong site"]
+    assert list(SECTIONS) == [
+        "Junk",
+        "A redesign or a bad selector",
+        "A wrong headline, author or date",
+        "A wrong person",
+        "A wrong site",
+    ]
 
 
 def test_junk_is_hidden_shown_again_and_taken_down(tmp_path, site):
@@ -118,6 +124,16 @@ def test_a_bad_selector_is_replaced(tmp_path, site):
     assert all(path in preview for path in STORIES)
     stories = {path: (story["body"], story["marks"]) for path, story in reader.export().items()}
     assert stories == {path: ("\n\n".join(paragraphs), []) for path, (_, *paragraphs) in STORIES.items()}
+
+
+def test_a_wrong_headline_author_and_date_are_repaired(tmp_path, site):
+    reader = Reader(tmp_path, site, "    def edit_item(self, item, response):\n        item['title'] = 'Island news'\n")
+    assert reader.export()[LIGHTHOUSE]["title"] == "Island news"
+    exports = [reader.export() for _ in reader.follow("A wrong headline, author or date")]
+    assert [stories[LIGHTHOUSE]["authors"] for stories in exports] == [[], ["Ida Lund"], ["Newsdesk"]]
+    story = exports[-1][LIGHTHOUSE]
+    assert (story["title"], story["published_source"], story["marks"]) == (STORIES[LIGHTHOUSE][0], "editor", [])
+    assert exports[-1][BAKERY]["authors"] == ["Newsdesk"]
 
 
 def test_a_wrong_person_is_removed(tmp_path, site):

@@ -3,6 +3,7 @@
 import os
 import zlib
 from contextlib import ExitStack
+from datetime import timedelta
 from math import inf
 
 import pytest
@@ -13,7 +14,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition,
 from tests.support.backends import clear_server_index, temporary_server_index
 from tests.support.changing_outlet import PEOPLE, ChangingOutlet
 from tests.support.fuzzing import EXAMPLES_VARIABLE
-from tests.support.history import open_history
+from tests.support.history import EDITORS_AUTHOR, START, open_history
 
 pytestmark = [pytest.mark.hypothesis, pytest.mark.usefixtures("small_gazetteer"), pytest.mark.slow]
 
@@ -22,6 +23,9 @@ POSITIONS = st.integers(0, MAX_POSTS - 1)
 KINDS = ("drop_from_feed", "rename", "redirect", "block", "reuse_url", "publish", "edit", "retitle", "redate", "delete")
 CHANGES = st.lists(st.tuples(st.sampled_from((*KINDS, "restore")), POSITIONS, POSITIONS), min_size=1, max_size=3)
 MINUTES = st.sampled_from((370, 70, 20, 1500))
+# All are before the first post. The last is beyond the time within which stories are compared.
+DATES = (f"{START - timedelta(hours=20):%Y-%m-%d %H:%M}", f"{START - timedelta(days=3):%Y-%m-%d}", "2019-03-04 10:00")
+DATELINES = st.sampled_from((*(("published", date) for date in DATES), ("author", EDITORS_AUTHOR)))
 
 
 def pick(choices, position):
@@ -113,6 +117,23 @@ class Histories(RuleBasedStateMachine):
         else:
             self.history.hide(post)
         self.crawl(changes, minutes, is_reversed=False)
+
+    @rule(position=POSITIONS, dateline=DATELINES, changes=CHANGES, minutes=MINUTES)
+    def set_dateline_and_crawl(self, position, dateline, changes, minutes):
+        post = pick([post for post in self.outlet.posts if post in self.history.shown.values()], position)
+        action, value = dateline
+        if action in self.history.datelines[post]:
+            self.history.undo_dateline(post, action)
+        else:
+            self.history.set_dateline(post, action, value)
+        self.crawl(changes, minutes, is_reversed=False)
+
+    @precondition(lambda self: any(self.history.datelines.values()))
+    @rule(position=POSITIONS)
+    def undo_dateline(self, position):
+        in_force = [(post, action) for post, actions in self.history.datelines.items() for action in actions]
+        self.history.undo_dateline(*pick(in_force, position))
+        self.history.check()
 
     @precondition(lambda self: "replay" not in self.done)
     @rule(compaction=st.sampled_from(("pack", "merge", None)))

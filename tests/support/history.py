@@ -18,16 +18,20 @@ from aggregator.index import Index, open_index
 from aggregator.index.pagelog import story_at
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown, page_urls
-from aggregator.model import HEADLINE, Story
+from aggregator.model import EDITOR, HEADLINE, Story
 from aggregator.operations.corrections.corrector import Corrector
+from aggregator.operations.corrections.datelines import format_date
 from aggregator.operations.importing.importer import import_files
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.compaction import compact
 from aggregator.pipeline.exporting.exports import json_lines
+from aggregator.revisions.corrections import without_corrections
+from aggregator.revisions.datelines import as_extracted
 from aggregator.revisions.marks import story_marks
 from aggregator.runs import replay
+from aggregator.utils.days import Clock
 from aggregator.utils.urls import canonical
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.bulletin import Alert
@@ -37,6 +41,7 @@ from tests.support import inline_crawl
 from tests.support.changing_outlet import ChangingOutlet, Post
 
 START = datetime(2026, 11, 23, 6, tzinfo=UTC)
+EDITORS_AUTHOR = "Ida Marrowfat"
 
 
 class History:
@@ -44,6 +49,7 @@ class History:
         self.config, self.index, self.outlet = config, index, outlet
         self.folder = config.archive_dir.parent
         self.hidden: dict[Post, str] = {}  # the id of each correction
+        self.datelines: dict[Post, dict[str, tuple[str, str]]] = defaultdict(dict)  # by action, an id and a value
         self.shown: dict[str, Post] = {}  # by story id
         self.edit_item: Any = None  # the method of the spider
         self._custom_keys: defaultdict[Post, set[str]] = defaultdict(set)
@@ -70,6 +76,15 @@ class History:
 
     def undo(self, post: Post) -> None:
         self._corrector.undo(self.hidden.pop(post))
+
+    def set_dateline(self, post: Post, action: str, value: str) -> None:
+        """Set the author of a post, or its date as a day or as "2026-11-05 14:30". Uses its first id, like `hide`."""
+        change = self._corrector.correct(action, next(id for id in self.shown if self.shown[id] is post), value)
+        self.datelines[post][action] = change.id, value
+
+    def undo_dateline(self, post: Post, action: str) -> None:
+        change_id, _ = self.datelines[post].pop(action)
+        self._corrector.undo(change_id)
 
     @contextmanager
     def branch(self) -> Iterator[History]:
@@ -152,7 +167,7 @@ class History:
         replay(config, runs.list_files(config.archive_dir, runs.DONE))
         with closing(open_index(config.index)) as index:
             rebuilt = list(index.scan(ALL_STORED))
-        self._compare_replayed(self.stories(), rebuilt, "the archive", self._was_corrected)
+        self._compare_replayed([*map(as_extracted, self.stories())], rebuilt, "the archive", self._was_corrected)
         return rebuilt
 
     def _compare_replayed(self, before: list[Story], after: list[Story], source: str, skipped: set[Post]) -> None:
@@ -173,6 +188,8 @@ class History:
             assert not any(step.error for step in import_files(index, config, [file]))
             imported = list(index.scan(ALL_STORED))
         _assert_same_stories(stories, imported, "the export", ignored_mark="silent")
+        extracted, extracted_again = ([*map(as_extracted, each)] for each in (stories, imported))
+        _assert_same_stories(extracted, extracted_again, "the export without corrections", ignored_mark="silent")
         return file
 
     def import_file(self, file: Path) -> None:
@@ -212,7 +229,7 @@ class History:
         custom_keys = {key for story in stories for key in story.custom}
         assert custom_keys >= self._custom_keys[post], f"lost a custom field of {post.news!r}"
         self._custom_keys[post] = custom_keys
-        assert not any(story.custom or story.authors for story in stories if story.kind == HEADLINE)
+        assert not any(story.custom or as_extracted(story).authors for story in stories if story.kind == HEADLINE)
         self._sites[post].update(story.site for story in stories)
         if not all(story.body for story in stories):
             self._was_bare.add(post)
@@ -221,10 +238,22 @@ class History:
         marks = {mark for story in stories for mark in story_marks(story)}
         assert "silent" not in marks or "text" in post.changes, f"{post.news!r} was never edited"
         assert any(story.is_hidden for story in stories) == (post in self.hidden)
+        self._check_dateline(post, stories)
         if not self._is_in_doubt(post):
             assert len(stories) == 1, f"{post.news!r} is stored twice"
             assert alerts <= 1, f"{post.news!r} was sent twice"
             assert "removed" not in marks or "deletion" in post.changes, f"{post.news!r} was never removed"
+
+    def _check_dateline(self, post: Post, stories: list[Story]) -> None:
+        """An editor's values last until they are undone, and are never taken for those of the page."""
+        clock = Clock.of(self.config.timezone)
+        shown = {"author": {"; ".join(story.authors) for story in stories} & {EDITORS_AUTHOR}}
+        shown["published"] = {format_date(story, clock) for story in stories if story.published_source == EDITOR}
+        in_force = {action: {value} for action, (_, value) in self.datelines[post].items()}
+        assert {action: values for action, values in shown.items() if values} == in_force
+        for story in map(without_corrections, stories):
+            assert story.published_source != EDITOR
+            assert EDITORS_AUTHOR not in story.authors
 
     def _is_in_doubt(self, post: Post) -> bool:
         """Whether it has moved under two sites' names, or with so little to compare that it may count as two posts."""
@@ -261,7 +290,7 @@ def open_history(
 def _assert_same_stories(before: list[Story], after: list[Story], source: str, ignored_mark: str = "") -> None:
     def summarise(story: Story) -> tuple[Any, ...]:
         marks = tuple(mark for mark in story_marks(story) if mark != ignored_mark)
-        own_values = story.authors, tuple(sorted(story.custom.items()))
+        own_values = story.authors, story.published, tuple(sorted(story.custom.items()))
         return story.title, story.id[:8], story.canonical_url, marks, story.text_hash[:8], own_values
 
     old, new = set(map(summarise, before)), set(map(summarise, after))

@@ -26,6 +26,7 @@ from aggregator.index import Index
 from aggregator.index.pagelog import story_at
 from aggregator.index.takedowns import TakedownCache
 from aggregator.model import Story, TaggedPerson, UnlinkedName
+from aggregator.revisions.datelines import find_correction
 from aggregator.search.sites import find_outlet_names
 from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
@@ -124,7 +125,8 @@ def _metadata(story: Story, original: dict[str, str] | None, clock: Clock) -> It
     if story.canonical_url != story.url:
         yield "canonical", story.canonical_url
     yield "site", story.site
-    yield "authors", format_authors(story)
+    authors = format_authors(story)
+    yield "authors", f"{authors or 'none'} (editor)" if find_correction(story, "author") else authors
     yield "published", f"{format_published(story, clock)} ({story.published_source or 'none found on the page'})"
     if story.updated:
         yield "updated", format_time(story.updated, clock)

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 
 from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
@@ -18,12 +18,14 @@ from aggregator.digest.building.since_midnight import find_since_midnight
 from aggregator.digest.building.unread_outlets import note_unread_outlets
 from aggregator.digest.contents.changes import find_changes
 from aggregator.digest.contents.edition import Edition
-from aggregator.digest.selection import EVERYTHING, Backlog, DayStories, gather
+from aggregator.digest.memory import MAX_DAYS, told_ids
+from aggregator.digest.selection import EVERYTHING, LATE_DAYS, Backlog, DayStories, gather
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.index.query.nodes import Node
 from aggregator.index.settling import MAX_READS, placements, without_held
+from aggregator.model import EDITOR
 from aggregator.people.facts import is_listed
 from aggregator.search.ranking.reader import DEFAULT_READER, ReaderProfile
 from aggregator.utils.days import Clock
@@ -131,8 +133,21 @@ def gather_unreported(
     watch = store.watch[0] if store.watch else ""
     reported = store.reported_around(day)
     load = partial(gather, index, day, clock, store.people, reported, watch=watch, query=query, backlog=backlog)
-    gathered = _gather_settled(index, load)
+    gathered = _without_sent_redated(_gather_settled(index, load), store)
     return replace(gathered, shown=store.shown_before(backlog.first_day if backlog else day))
+
+
+def _without_sent_redated(gathered: DayStories, store: DigestStore) -> DayStories:
+    """Leave out the stories that an older digest has reported, before an editor gave them a later date.
+
+    Otherwise they would return as late stories, once that digest is more than LATE_DAYS ago.
+    """
+    redated_ids = {each.id for each in (*gathered.stories, *gathered.duplicates) if each.published_source == EDITOR}
+    if not redated_ids or gathered.backlog:
+        return gathered
+    records = store.load_records([gathered.day - timedelta(days=ago) for ago in range(LATE_DAYS + 1, MAX_DAYS)])
+    sent_ids = {*redated_ids.intersection(told_ids(ids)) for ids in records.values()}
+    return gathered.limited_to(gathered.story_ids - sent_ids)
 
 
 def _gather_settled(index: Index, load: Callable[[], DayStories]) -> DayStories:

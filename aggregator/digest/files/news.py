@@ -14,6 +14,7 @@ from aggregator.digest.rendering.render import render
 from aggregator.index.base import Index
 from aggregator.index.takedowns import normalise_url, url_spellings
 from aggregator.model import Story
+from aggregator.revisions.datelines import list_other_corrections
 from aggregator.utils.printable import comparison_key, sanitize
 from aggregator.utils.urls import story_id
 
@@ -50,7 +51,9 @@ class FileNews:
         events = {story.event_id for story in self._load_shown(edition)}
         others = (story for story in self._stories if story.event_id not in events)
         # These may have left the digest since the file was written.
-        return [story for story in others if not (story.corrections or story.is_withdrawn or story.promotion)]
+        return [
+            story for story in others if not (list_other_corrections(story) or story.is_withdrawn or story.promotion)
+        ]
 
     def count_missing(self, source: FileSource) -> int:
         """Return how many items the file would gain if it were rendered from a source. No format prints them all."""

@@ -27,12 +27,16 @@ from aggregator.index.query.nodes import (
     Weighted,
     Words,
 )
-from aggregator.index.query.states import COPY, DATE_ONLY, HIDDEN, HISTORY
+from aggregator.index.query.states import COPY, DATE_ONLY, HIDDEN, HISTORY, REPLACED_DATE
 from aggregator.utils.printable import replace_surrogates
 
 IS_HISTORY = "json_extract(story, '$.is_history') IS TRUE"
 _COLUMN_FIELDS = ("id", "site", "cluster", "thread", "duplicate_of")
 _IS_HIDDEN = "EXISTS (SELECT 1 FROM json_each(story, '$.corrections') WHERE json_extract(value, '$.kind') = 'hide')"
+_HAS_REPLACED_DATE = """
+json_extract(story, '$.published_source') = 'editor'
+AND strftime('%Y%m%d%H%M', json_extract(story, '$.uncorrected.dateline.published')) = ?
+"""
 _HAS_PERSON = "EXISTS (SELECT 1 FROM json_each(story, '$.people') WHERE json_extract(value, '$.id') = ?{role})"
 
 
@@ -81,6 +85,8 @@ def _keyword_filter(field: ExactField, value: str) -> SqlFilter:
         return SqlFilter(_IS_HIDDEN)
     if field == "is" and value == DATE_ONLY:
         return SqlFilter("json_extract(story, '$.published_precision') IS 'day'")
+    if field == "is" and value.startswith(REPLACED_DATE):
+        return SqlFilter(_HAS_REPLACED_DATE, (value.removeprefix(REPLACED_DATE),))
     if field == "celebrity":
         return SqlFilter(_HAS_PERSON.format(role=""), (value,))
     if field == "about":

@@ -1,12 +1,14 @@
 """Derives the keyword values that both backends index for `is:`, `about:`, `cites:` and ranking by salience."""
 
 from collections.abc import Collection, Iterator
+from datetime import UTC, datetime
 from typing import get_args
 
 from aggregator.index.query.analysis import normalize_name
 from aggregator.index.query.parties import party_terms
 from aggregator.index.query.unknown_names import subject_term
-from aggregator.model import ClaimStatus, Story
+from aggregator.model import EDITOR, ClaimStatus, Story
+from aggregator.revisions.datelines import as_extracted
 from aggregator.revisions.marks import MARKS, story_marks
 
 COPY = "copy"  # not indexed as a state: backends use `duplicate_of`, which is updated separately
@@ -16,6 +18,7 @@ PROMOTION = "promotion"
 HISTORY = "history"
 HIDDEN = "hidden"  # indexed, but not one of STATES: no typed query may ask for it
 DATE_ONLY = "date-only"  # likewise
+REPLACED_DATE = "was:"  # see `replaced_date_term`
 STATES = (COPY, "updated", *MARKS, *CLAIM_STATES, PROMOTION, HISTORY)  # all values of `is:`
 SALIENCE_LEVELS = 10
 
@@ -34,7 +37,7 @@ def derived_keywords(story: Story) -> dict[str, list[str]]:
 
 
 def story_states(story: Story) -> Iterator[str]:
-    """Yield the story's values of STATES, except COPY; also HIDDEN, DATE_ONLY, `removal_term`, `subject_term`."""
+    """Yield the story's values of STATES, except COPY; also HIDDEN, DATE_ONLY and the terms for other lookups."""
     if story.revision > 1:
         yield "updated"
     yield from story_marks(story)
@@ -47,6 +50,8 @@ def story_states(story: Story) -> Iterator[str]:
         yield HIDDEN
     if story.published_precision == "day":
         yield DATE_ONLY
+    if story.published_source == EDITOR and (extracted := as_extracted(story).published):
+        yield replaced_date_term(extracted)
     for correction in story.corrections:
         if correction.kind == "remove-person" and correction.value:
             yield removal_term(correction.value)
@@ -56,6 +61,11 @@ def story_states(story: Story) -> Iterator[str]:
 def removal_term(person: str) -> str:
     """The value of `is` for the stories from which an editor has removed the person with this id."""
     return f"not:{person}"
+
+
+def replaced_date_term(published: datetime) -> str:
+    """Return the value of `is` for the stories whose pages give this minute, but which an editor has dated anew."""
+    return f"{REPLACED_DATE}{published.astimezone(UTC):%Y%m%d%H%M}"
 
 
 def claim_states(story: Story) -> Iterator[str]:

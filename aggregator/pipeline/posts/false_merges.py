@@ -73,4 +73,5 @@ def _split_history(stored: Story, story: Story) -> tuple[Story, Story] | None:
 
     other = replace(stored, first_seen=min(other_fetches))
     other = with_history(other, other_fetches, texts)
+    other = with_corrections(other, stored.corrections)
     return replayed, other

@@ -11,6 +11,7 @@ from aggregator.attribution.outlet_names import outlet_name
 from aggregator.clusters.lead import LEAD_CHARS
 from aggregator.model import HEADLINE, Attribution, Story
 from aggregator.people.spelling.fold import key
+from aggregator.revisions.datelines import as_extracted
 from aggregator.search.sourcing import cues
 from aggregator.search.sourcing.results import OutletCredit
 from aggregator.search.sourcing.timing import PublicationTime
@@ -55,7 +56,8 @@ class OutletReport:
     @property
     def has_full_text(self) -> bool:
         """Whether we have read the story, and not only its headline and a summary."""
-        is_summary = self.story.published_source == "record" and len(self.story.body.split()) < MIN_IMPORTED_WORDS
+        is_imported = as_extracted(self.story).published_source == "record"
+        is_summary = is_imported and len(self.story.body.split()) < MIN_IMPORTED_WORDS
         return self.story.kind != HEADLINE and not is_summary
 
     @property

@@ -1,4 +1,4 @@
-"""Keeps watches from reporting stories that look new only because of an upgrade."""
+"""Keeps watches from reporting stories that look new only because of an upgrade, or of an editor's date."""
 
 from collections.abc import Collection, Iterable, Iterator
 from datetime import UTC, datetime
@@ -58,9 +58,12 @@ def mute_new_matches(index: Index, config: Config, story: Story, topics: Collect
             mute_stories(index, [story], now, name)
 
 
-def mute_checked_stories(index: Index, now: datetime) -> None:
-    """Mute, for each watch, the stories that it has finished with. Call this before their events may fall apart."""
-    recent = _find_events(index, Between(now - MAX_DELAY, None, "fetched"))
+def mute_checked_stories(index: Index, now: datetime, *conditions: Node) -> None:
+    """Mute, for each watch, the stories that it has finished with. Call this before their events may fall apart.
+
+    conditions: mute only the events of the stories that meet these.
+    """
+    recent = _find_events(index, all_of(Between(now - MAX_DELAY, None, "fetched"), *conditions))
     events = EventLoader(index)
     for watch in list_watches(index):
         fingerprints = load_state(index, watch.name).states

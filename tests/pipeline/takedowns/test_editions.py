@@ -11,9 +11,10 @@ from aggregator.crawl.discovery.feeds import parse_feed
 from aggregator.drops import MovedAfterTakedown, TakedownRequested
 from aggregator.errors import BadInput
 from aggregator.fetch.pictures import open_picture_cache
+from aggregator.index.corrections import add_correction
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown, TakedownCache, lift_takedown, load_takedowns
-from aggregator.model import Fetch
+from aggregator.model import Correction, Fetch
 from aggregator.operations.importing.importer import ImportGate
 from aggregator.operations.takedown.forget import take_down
 from aggregator.pipeline.takedowns.gate import TakedownGate
@@ -44,6 +45,22 @@ def forget(config, index, story):
 def stored_ids(index):
     index.refresh()
     return {story.id for story in index.scan(ALL_STORED)}
+
+
+@pytest.mark.parametrize("redated", [(0,), (1,), (0, 1)])
+def test_a_takedown_goes_by_the_extracted_dates_and_not_by_an_editors(config, index, redated):
+    def redate(story, value):
+        add_correction(index, story.id, Correction("1", "published", value))
+
+    editions = [make_post(f"{edition}/quill-closes", published=day(-1)) for edition in ("uk", "us")]
+    other = make_post("ie/quill-closes", published=day(-2))
+    index.put([*editions, other])
+    for position in redated:
+        redate(editions[position], f"2019-03-0{position + 1}T10:00:00+00:00")
+    redate(other, day(-1).isoformat())
+    forget(config, index, editions[0])
+    assert stored_ids(index) == {other.id}
+    assert TakedownCache(index).has_edition(make_post("au/quill-closes", published=day(-1)))
 
 
 def test_a_takedown_removes_and_blocks_its_post_and_nothing_else(config, index, rng):

@@ -281,3 +281,33 @@ def test_an_overlong_cursor_of_the_log_is_rejected(people_editor: FormUser) -> N
     response = people_editor.client.get("/corrections", params={"before": "1" * 501})
     assert response.is_client_error
     assert "at most 500" in response.text
+
+
+def test_the_page_sets_an_author_and_a_date_and_readers_are_told(editor: FormUser) -> None:
+    def read_story_page() -> str:
+        return get_text(editor.open(f"/stories/{LAWSUIT.id}"))
+
+    assert "set by an editor" not in read_story_page()
+    page = editor.press(editor.open(FORM_PATH), "Set the author", value="Ida <b>Lund; Bo Ek")
+    assert "by Ida <b>Lund" in read_story_page()
+    assert "Bo Ek (author set by an editor)" in read_story_page()
+    refused = editor.press(page, "Set the date", 400, value="2026-11-25")
+    assert "first seen on 2026-11-20" in get_text(refused)
+    assert refused.xpath("//input[@value='2026-11-25']/@id") == ["published"]
+    page = editor.press(page, "Set the date", value="2026-11-18 14:30")
+    assert page.get_element_by_id("published").value == "2026-11-18 14:30"
+    assert "(author and date set by an editor)" in read_story_page()
+
+
+def test_the_api_removes_the_authors_only_for_an_empty_value(editor: FormUser) -> None:
+    key = api_keys.add(editor.index, "bot", ["review"], NOON.date())
+
+    def post(**fields: str) -> int:
+        body, headers = {"target": LAWSUIT.id, **fields}, {"Authorization": f"Bearer {key}"}
+        return editor.client.post(f"{API}/corrections", json=body, headers=headers).status_code
+
+    assert post(action="published", value="2026-11-18") == post(action="author", value="Ida Lund") == 200
+    assert post(action="author") == 400
+    assert post(action="author", value="") == 200
+    story = load_story(editor.index)
+    assert (story.authors, story.published_precision) == ((), "day")
