@@ -8,7 +8,7 @@ from pathlib import Path
 
 from aggregator.config import Config
 from aggregator.digest.files.folder import find_linked_urls
-from aggregator.digest.files.outside import OutsideFile, load_outside_files
+from aggregator.digest.outside_files import OutsideFile, load_outside_files
 from aggregator.digest.redaction import StoryFilter, redact_folder
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index.audit_log import load_changes, save_change

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.digest.files.outside import SUFFIX
 from aggregator.digest.formats import FILE_FORMATS
+from aggregator.digest.outside_files import SUFFIX
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 DAY = ("--date", "2026-11-20")
