@@ -20,6 +20,8 @@ SUPPORTED: dict[str, dict[str, tuple[str, ...]]] = {
         "aggregator:Tag": (),
         "aggregator:Event": (),
         "aggregator:Celebrity": (),
+        "aggregator:Caveats": ("warnings",),
+        "aggregator:Caveat": ("is_later_news",),
     },
     "Spiders": {
         "aggregator.spiders.base:NewsSpider": (

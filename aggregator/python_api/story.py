@@ -90,11 +90,13 @@ class Stories(Sequence[Story]):
     """The results of a search, in order. total: the number of matches, including those beyond the limit.
 
     notes: sentences that say how the query was understood.
+    is_past: the search looks back on a long period, so `NewsIndex.caveats` also looks in later events.
     """
 
     found: tuple[Story, ...] = ()
     total: int = 0
     notes: tuple[str, ...] = ()
+    is_past: bool = False
 
     def __len__(self) -> int:
         return len(self.found)

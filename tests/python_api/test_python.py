@@ -38,7 +38,7 @@ def test_the_examples_of_the_docs_work_as_written(demo: Path) -> None:
 def test_the_docs_list_all_public_names() -> None:
     introduction = (ROOT / "docs" / "python.md").read_text(encoding="utf-8").partition("\n## ")[0]
     names = set(aggregator.__all__) - {"__version__"}
-    assert len(names) == 11
+    assert len(names) == 13
     assert {word for word in re.findall(r"`(\w+)", introduction) if word in names} == names
     assert all(getattr(aggregator, name).__doc__ for name in names)
     assert names <= set(dir(aggregator))
@@ -130,3 +130,23 @@ def test_a_story_that_was_taken_down_cannot_be_added(tmp_path: Path, small_gazet
         with pytest.raises(Drop, match="was taken down"):
             news.add(record)
         assert len(news) == 0
+
+
+def test_a_celebrity_has_their_own_news_unless_mentions_are_asked_for(demo: Path) -> None:
+    hotel = {"title": "A hotel opens on the quay", "url": "https://news.example/hotel"}
+    with aggregator.open() as index:
+        (mention,) = index.add(hotel | {"body": "It has nine rooms. Odessa Quill was among the guests."})
+        own, everything = (index.celebrity("Odessa Quill", None, mentions=flag).stories for flag in (False, True))
+        assert own.total == len(own) > 0
+        assert all("Quill" in story.title for story in own)
+        assert mention.id in {story.id for story in everything}
+        assert index.celebrity("Odessa Quill", 2).stories.found == own.found[:2]
+
+
+def test_caveats_are_found_for_stories_and_for_ids(demo: Path) -> None:
+    with aggregator.open() as index:
+        stories = index.search("is:denied")
+        caveats = index.caveats(stories)
+        assert "denial" in {quote.kind for quote in caveats[stories[0].id].quotes}
+        assert index.caveats(story.id for story in stories) == caveats
+        assert index.caveats(["unknown"])["unknown"].quotes == ()
