@@ -16,7 +16,7 @@ from tests.support.backends import BACKENDS, temporary_index
 from tests.support.cli import CliRunner
 from tests.support.past_year import OTHERS, make_event, store, story_id
 from tests.support.stories import make_named_person
-from tests.support.web import NOW, get_page, get_text
+from tests.support.web import API, NOW, get_page, get_text
 
 YESTERDAY, TODAY, MONTH_AGO = "2026-11-19", "2026-11-20", "2026-10-19"
 DAY, MONTH = f"since={YESTERDAY}&until={YESTERDAY}", f"since={MONTH_AGO}&until={YESTERDAY}"
@@ -63,6 +63,25 @@ VIEWS = [
     *(("command", f"report {{person}} {MONTH_OPTIONS} --format {form}") for form in ("text", "html", "json")),
     ("tool", "event {story}"),
     ("tool", "thread {thread}"),
+    ("tool", "search celebrity:{person}"),
+    ("tool", "celebrity {person}"),
+    ("route", f"/front?day={YESTERDAY}&celebrity={{person}}"),
+    ("route", f"/front?{MONTH}&celebrity={{person}}"),
+    ("route", f"/search?celebrity={{person}}&{DAY}"),
+    ("route", f"/search?celebrity={{person}}&{DAY}&stories=true"),
+    ("route", f"/search?celebrity={{person}}&{MONTH}&sort=top"),
+    ("route", f"/clusters?celebrity={{person}}&{DAY}"),
+    ("route", f"/clusters?celebrity={{person}}&{MONTH}&sort=top"),
+    ("route", f"/celebrities/covered?{DAY}"),
+    ("route", "/celebrities/{person}/stories"),
+    ("route", "/celebrities/{person}/clusters"),
+    ("route", "/celebrities/{person}/news"),
+    ("route", f"/celebrities/{{person}}/chronology?{MONTH}"),
+    ("route", "/clusters/{story}"),
+    ("route", "/stories/{story}"),
+    ("route", "/threads?celebrity={person}"),
+    ("route", "/threads/{thread}"),
+    ("route", f"/report?celebrity={{person}}&{DAY}"),
 ]
 
 
@@ -96,6 +115,11 @@ class Views:
 
     def page(self, path):
         return get_text(get_page(self.client, path).cssselect("main")[0])
+
+    def route(self, path):
+        response = self.client.get(f"{API}{path}")
+        assert response.status_code == 200
+        return response.text
 
     def sheet(self, request):
         name, path = request.split()
