@@ -7,18 +7,17 @@ from contextlib import asynccontextmanager, closing
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from fastapi import FastAPI
 
+from aggregator.cli.services.shared_folder import SharedFolder
 from aggregator.cli.terminal import log
 from aggregator.config import Config
 from aggregator.crawl.schedule.timing.lag import Lag
 from aggregator.fetch.pictures import open_picture_cache
 from aggregator.index import Index, open_configured_index
 from aggregator.operations.metrics import MetricsExporter
-from aggregator.operations.metrics.workers import share_metrics
+from aggregator.operations.metrics.workers import find_shared_folder
 from aggregator.operations.sites.catalogue import outlet_names
 from aggregator.people import load
 from aggregator.utils.days import Clock
@@ -63,10 +62,9 @@ def prepare_workers(config: Config, index: Index, lags: Lags, count: int, log_le
     schedule = share_with_workers(_ParentSchedule(index, lags))
 
     def serve(listener: socket.socket) -> None:
-        with TemporaryDirectory(prefix="aggregator-serve-") as folder:
-            shared_dir = Path(folder)
-            share_metrics(shared_dir)
-            run_workers(partial(_build_worker_app, config, log_level, limits, schedule, shared_dir), count, listener)
+        build_app = partial(_build_worker_app, config, log_level, limits, schedule)
+        with closing(SharedFolder()) as folder:
+            run_workers(build_app, count, listener, must_replace_all=folder.renew_if_cleaned)
 
     return serve
 
@@ -83,11 +81,10 @@ def _build_app(config: Config, metrics: MetricsExporter, limits: Limits) -> Fast
     return app
 
 
-def _build_worker_app(
-    config: Config, log_level: str, limits: Limits, schedule: _ParentSchedule, shared_dir: Path
-) -> FastAPI:
+def _build_worker_app(config: Config, log_level: str, limits: Limits, schedule: _ParentSchedule) -> FastAPI:
     """Build the application in a worker, with an index of its own."""
     log.start_dated(log_level)
+    shared_dir = find_shared_folder()
     index = open_configured_index(config)
     metrics = MetricsExporter(index, config.archive_dir, lambda _, now: schedule.measure_lags(now), shared_dir)
     app = _build_app(config, metrics, limits)
