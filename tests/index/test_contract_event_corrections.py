@@ -20,6 +20,7 @@ from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.corrections.event_wide import covered_stories, plan_removal
 from aggregator.people.gazetteer.loading import load
 from aggregator.search.interpretation.scoring import match_person
+from tests.support.durations import HOUR
 from tests.support.lawsuit_story import load_story
 from tests.support.namesakes import COPY, EVENT, FOLLOW_UP, LATER, TOUR, make_described_story
 from tests.support.newsroom import NOON, ODALYS, TAVIAN
@@ -74,6 +75,39 @@ def test_a_search_for_the_person_leaves_out_the_stories_that_only_print_the_name
 def test_earlier_events_of_the_thread_are_left_alone(corrector: Corrector, index: Index) -> None:
     add_stories(index, [FOLLOW_UP])
     assert load_story(index, FOLLOW_UP.id).thread is not None
+    corrector.correct("remove-person", FOLLOW_UP.id, ODALYS.id)
+    assert tagged(index) == {TOUR.id, *(story.id for story in EVENT)}
+
+
+@pytest.mark.parametrize("is_day", [False, True])
+@pytest.mark.parametrize("is_last_event", [False, True])
+def test_earlier_and_later_go_by_publication_if_a_thread_is_imported_at_once(corrector, index, is_last_event, is_day):
+    def as_imported(story: Story) -> Story:
+        if is_day:
+            story = replace(story, published=story.time.replace(hour=0, minute=0), published_precision="day")
+        return replace(story, first_seen=FOLLOW_UP.first_seen, fetched=FOLLOW_UP.first_seen)
+
+    index.delete([story.id for story in EVENT])
+    add_stories(index, [as_imported(story) for story in (*EVENT, FOLLOW_UP)])
+    assert load_story(index, FOLLOW_UP.id).thread == load_story(index, EVENT[0].id).thread is not None
+    corrector.correct("remove-person", FOLLOW_UP.id if is_last_event else EVENT[0].id, ODALYS.id)
+    assert tagged(index) == {TOUR.id, *(story.id for story in EVENT if is_last_event)}
+
+
+def test_an_earlier_story_of_the_thread_keeps_the_person_although_it_arrives_after_the_removal(corrector, index):
+    add_stories(index, [FOLLOW_UP])
+    corrector.correct("remove-person", FOLLOW_UP.id, ODALYS.id)
+    found = FOLLOW_UP.first_seen + HOUR
+    add_stories(index, [replace(LATER, first_seen=found, fetched=found)])
+    assert load_story(index, LATER.id).thread == load_story(index, FOLLOW_UP.id).thread
+    assert LATER.id in tagged(index)
+
+
+def test_a_reprint_with_too_old_a_date_does_not_widen_a_removal(corrector, index):
+    reprint = replace(FOLLOW_UP, id="0" * 32, site="mirror", published=NOON - HOUR)
+    index.put([FOLLOW_UP])
+    index.refresh()
+    index.load([replace(reprint, duplicate_of=FOLLOW_UP.id, duplicate_kind="copy", cluster=FOLLOW_UP.id)])
     corrector.correct("remove-person", FOLLOW_UP.id, ODALYS.id)
     assert tagged(index) == {TOUR.id, *(story.id for story in EVENT)}
 
