@@ -3,7 +3,7 @@
 import re
 from collections.abc import Container, Sequence
 
-from lxml import etree
+from lxml import html
 
 from aggregator.people.spelling import fold
 from aggregator.reading.body.name_lists import MAX_NAME_WORDS, is_label_of_links
@@ -15,9 +15,7 @@ from aggregator.utils.printable import comparison_key
 MAX_LINE_WORDS = 2 * MAX_NAME_WORDS + 2  # a couple, with a number
 MAX_DOUBTFUL_WORDS = 3  # of a name with ordinary words; more are a headline
 MAX_PARAGRAPH_LINES = 200  # a box with more is searched for no names, which would take quadratic time
-_FIND_BOLD_LINKS = etree.XPath(
-    ".//a[@href][not(starts-with(@href, '#'))][ancestor::b or ancestor::strong or .//b or .//strong]"
-)
+_BOLD_TAGS = ("b", "strong")
 _NUMBER = re.compile(r"^#?\d{1,3}[.):]?\s+")
 _NO_OTHER_WORDS = re.compile(r"[\W\d]*(?:and[\W\d]*)?")  # what may stand beside the names: a number, an age, "and"
 _CUT_OFF = re.compile(r"(?:…|\.\.\.)\W*$")
@@ -61,12 +59,18 @@ def _read_bold_links(line: Block) -> list[str]:
     """Return the texts of a line's bold links, without a number. The list is empty if the line says anything else."""
     names = []
     rest = line.text
-    for link in _FIND_BOLD_LINKS(line.node.element):
+    for link in filter(_is_bold_link, line.node.element.iter("a")):
         name = _NUMBER.sub("", " ".join(link.text_content().split())).rstrip(":")
         if name and name in rest:
             names.append(name)
             rest = rest.replace(name, " ", 1)
     return names if _NO_OTHER_WORDS.fullmatch(rest) else []
+
+
+def _is_bold_link(link: html.HtmlElement) -> bool:
+    """Return whether an <a> is set in bold, and leads to another page."""
+    bold_elements = [*link.iterancestors(*_BOLD_TAGS), *link.iter(*_BOLD_TAGS)]
+    return bool(bold_elements) and not link.get("href", "#").startswith("#")
 
 
 def _is_certainly_name(text: str) -> bool:
