@@ -6,7 +6,7 @@ journal.write(AddAlias("mara-quill", "Mara {music}"))
 journal.write(Reject("Beacon Hill"))
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from datetime import date, datetime
 from pathlib import Path
 
@@ -55,9 +55,24 @@ class Journal:
 
         Raises ChangeRefused, without writing, if it is invalid. Raises BadGazetteer or BadInput if a file is unusable.
         """
+        (entry,) = self.write_all([operation], reason, at)
+        return entry
+
+    def write_all(
+        self, operations: Sequence[Operation], reason: str = "", at: datetime | None = None
+    ) -> tuple[JournalEntry, ...]:
+        """Validate several operations together, and append all of them or none. The errors are those of `write`."""
+        with record.open_for_change(self._people_file):
+            return self._append(self.read(), operations, reason, at)
+
+    def undo_all(self, numbers: Sequence[int], reason: str = "") -> None:
+        """Cancel all of these entries or none. Those that are undone already are skipped. Raises as `undo` does."""
         with record.open_for_change(self._people_file):
             contents = self.read()
-            return self._append(contents, contents.create_entry(operation, reason, at))
+            undone = contents.undone
+            targets = [_find_entry(contents, number) for number in reversed(numbers) if number not in undone]
+            if targets:
+                self._append(contents, [Undo(target.number) for target in targets], reason, None)
 
     def undo(
         self, number: int | None = None, reason: str = "", at: datetime | None = None
@@ -72,29 +87,32 @@ class Journal:
                 if not contents.active_entries:
                     raise BadInput("There is nothing to undo. See `aggregator people log`")
                 number = contents.active_entries[-1].number
-            target = next((entry for entry in contents.entries if entry.number == number), None)
-            if target is None:
-                raise BadInput(f"Journal entry {number} does not exist. See `aggregator people log`")
+            target = _find_entry(contents, number)
             if number in contents.undone:
                 raise BadInput(f"Journal entry {number} is already undone. See `aggregator people log`")
-            return self._append(contents, contents.create_entry(Undo(number), reason, at)), target
+            (entry,) = self._append(contents, [Undo(number)], reason, at)
+            return entry, target
 
-    def _append(self, contents: JournalContents, entry: JournalEntry) -> JournalEntry:
-        self._validate(contents, entry)
-        record.append_entry(self.path, entry)
-        return entry
+    def _append(
+        self, contents: JournalContents, operations: Sequence[Operation], reason: str, at: datetime | None
+    ) -> tuple[JournalEntry, ...]:
+        changed = JournalContents(contents.entries)
+        for operation in operations:
+            changed = JournalContents((*changed.entries, changed.create_entry(operation, reason, at)))
+        entries = changed.entries[len(contents.entries) :]
+        self._validate(contents, entries)
+        record.append_entry(self.path, *entries)
+        return entries
 
-    def _validate(self, contents: JournalContents, entry: JournalEntry) -> None:
-        """Raise ChangeRefused if the entry cannot be applied, or adds a problem that `people check` would report."""
-        changed = JournalContents((*contents.entries, entry))
+    def _validate(self, contents: JournalContents, entries: Sequence[JournalEntry]) -> None:
+        """Raise ChangeRefused if an entry cannot be applied, or adds a problem that `people check` would report."""
+        changed = JournalContents((*contents.entries, *entries))
         if changed.people_entries == contents.people_entries:
             new_problems = self._find_new_roster_problems(changed)
         else:
-            new_problems = self._find_new_problems(contents, changed, entry.at.date())
+            new_problems = self._find_new_problems(contents, changed, entries[0].at.date())
         if new_problems:
-            description = entry.operation.describe()
-            problem = new_problems[0].removeprefix(f"journal entry {entry.number} ({description}): ")
-            raise ChangeRefused(f'The change "{description}" was refused: {problem}')
+            raise ChangeRefused(_describe_refusal(entries, new_problems[0]))
 
     def _find_new_roster_problems(self, changed: JournalContents) -> list[str]:
         """The people stay as they are, so they need no check."""
@@ -114,3 +132,22 @@ class Journal:
     def _build_gazetteer(self, contents: JournalContents) -> Gazetteer:
         draft = loading.load_draft(self._people_file, self._folder)
         return draft.build(loading.apply_journal(draft, contents.active_entries))
+
+
+def _find_entry(contents: JournalContents, number: int) -> JournalEntry:
+    """Return the entry with this number. Raises BadInput."""
+    for entry in contents.entries:
+        if entry.number == number:
+            return entry
+    raise BadInput(f"Journal entry {number} does not exist. See `aggregator people log`")
+
+
+def _describe_refusal(entries: Sequence[JournalEntry], problem: str) -> str:
+    """Say why new entries were refused, without their numbers, which the journal doesn't have."""
+    for entry in entries:
+        description = entry.operation.describe()
+        source = f"journal entry {entry.number} ({description}): "
+        if len(entries) == 1 or problem.startswith(source):
+            others = "" if len(entries) == 1 else ", and so were the others"
+            return f'The change "{description}" was refused{others}: {problem.removeprefix(source)}'
+    return f"All {len(entries)} changes were refused: {problem}"

@@ -335,3 +335,25 @@ def test_companions_must_be_other_known_people(journal: Journal) -> None:
         with pytest.raises(BadGazetteer, match=r"No companions given|Unknown person id"):
             journal.write(AddCompanions("al-fenn", companions))
     assert journal.read().entries == ()
+
+
+@pytest.mark.parametrize("place", range(3))
+def test_one_refused_operation_of_several_writes_none(journal: Journal, place: int) -> None:
+    operations = [Add("Di Marsh"), Add("Ed Marsh")]
+    operations.insert(place, Add("Cy Tarn"))
+    with pytest.raises(BadGazetteer, match='"add Cy Tarn as cy-tarn" was refused, and so were the others'):
+        journal.write_all(operations)
+    assert journal.read().entries == ()
+
+
+def test_several_entries_are_undone_together_or_not_at_all(journal: Journal) -> None:
+    entries = journal.write_all([Add("Di Marsh"), Add("Ed Marsh"), Add("Flo Marsh")])
+    numbers = [entry.number for entry in entries]
+    alias = journal.write(AddAlias("di-marsh", "Didi Marsh"))
+    with pytest.raises(BadGazetteer, match="refused"):
+        journal.undo_all(numbers)
+    assert len(journal.read().active_entries) == 4
+    journal.undo(alias.number)
+    journal.undo(numbers[1])
+    journal.undo_all(numbers)
+    assert journal.read().active_entries == ()

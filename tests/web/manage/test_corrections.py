@@ -14,7 +14,7 @@ from aggregator.model import UnlinkedName
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.people import load
 from aggregator.web.context import AppContext
-from aggregator.web.manage.people import MAX_NAME_CHARS
+from aggregator.web.manage.new_people import MAX_NAME_CHARS
 from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser, get_notices
 from tests.support.lawsuit_story import LAWSUIT, UNRELATED_STORIES, load_story
@@ -217,6 +217,35 @@ def test_a_person_is_added_and_that_can_be_undone(people_editor: FormUser) -> No
     page = people_editor.press(form, "Add the person", name="Mara  Quill", aliases="The Quill,", occupation="Singer")
     assert people_editor.client.get(f"{API}/celebrities?name=The Quill").json()[0]["id"] == "mara-quill"
     people_editor.press(page, "Undo")
+    assert people_editor.client.get("/celebrities/mara-quill").status_code == 404
+
+
+def test_a_pasted_column_adds_one_person_a_line_and_one_undo_removes_all(people_editor: FormUser) -> None:
+    lines = "Mara Quill\r\n\r\n2. Corwin  Tealby,\r\nmara quill\r\nPetra Fenn\r\n"
+    paths = [f"/celebrities/{slug}" for slug in ("mara-quill", "corwin-tealby", "petra-fenn")]
+    page = people_editor.press(people_editor.open("/corrections/people"), "Add the person", name=lines)
+    assert "Added 3 people: Mara Quill, Corwin Tealby, Petra Fenn." in get_notices(page)
+    assert [people_editor.client.get(path).status_code for path in paths] == [200, 200, 200]
+    people_editor.press(page, "Undo")
+    assert [people_editor.client.get(path).status_code for path in paths] == [404, 404, 404]
+
+
+@pytest.mark.parametrize(
+    ("line", "aliases", "message"),
+    [
+        ("Odalys Merrowick", "", "Line 2: We already know"),
+        ("Petra Fenn\tsinger", "", "Line 2: 'Petra Fenn singer' comes from several columns"),
+        ("Names", "", "Line 2: 'Names' is the header"),
+        ("Petra {\nPetra Fenn and Corwin Tealby", "", "Line 3: 'Petra Fenn and Corwin Tealby' is a list"),
+        ("Petra Fenn", "The Quill", "other names belong to one person"),
+        ("Petra Fenn\n" * 100 + "Al Fenn", "", "at most 100"),
+    ],
+)
+def test_one_bad_line_adds_nobody(people_editor: FormUser, line: str, aliases: str, message: str) -> None:
+    form = people_editor.open("/corrections/people")
+    page = people_editor.press(form, "Add the person", 400, name=f"Mara Quill\n{line}", aliases=aliases)
+    assert message in get_notices(page)
+    assert page.get_element_by_id("name").value == f"Mara Quill\n{line}"
     assert people_editor.client.get("/celebrities/mara-quill").status_code == 404
 
 

@@ -101,9 +101,9 @@ def read(path: Path) -> JournalContents:
         raise BadInput(f"Could not read {str(path)!r}: {error.strerror}. Check that it is a readable file") from error
 
 
-def append_entry(path: Path, entry: JournalEntry) -> None:
-    """Append the entry and flush it to disk. On failure, restore the file and raise BadInput."""
-    line = jsonlines.dump(entry.fields).encode() + b"\n"
+def append_entry(path: Path, *entries: JournalEntry) -> None:
+    """Append one entry or several, and flush them to disk. On failure, restore the file and raise BadInput."""
+    lines = b"".join(jsonlines.dump(entry.fields).encode() + b"\n" for entry in entries)
     try:
         with path.open("a+b", buffering=0) as file:
             size = file.seek(0, os.SEEK_END)
@@ -111,9 +111,9 @@ def append_entry(path: Path, entry: JournalEntry) -> None:
                 flush_to_disk(path.parent)
             file.seek(max(0, size - 1))
             if file.read(1) not in (b"", b"\n"):  # a crash left the last line incomplete
-                line = b"\n" + line
+                lines = b"\n" + lines
             try:
-                if file.write(line) != len(line):
+                if file.write(lines) != len(lines):
                     raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
                 os.fsync(file.fileno())
             except OSError:

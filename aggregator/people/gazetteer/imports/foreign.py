@@ -256,6 +256,12 @@ def parse_year(text: str) -> int | None:
     return int(years.pop()) if len(years) == 1 else None
 
 
+def is_column_name(text: str) -> bool:
+    """Return whether a text is a header of a column of people's names, such as "Name" or "Artists"."""
+    headers = map(tables.normalize_column_name, (*COLUMNS["name"], *COLUMNS["person"], *COLUMNS["client"]))
+    return tables.is_plural_header(text) or tables.normalize_column_name(text) in headers
+
+
 def is_name(text: str) -> bool:
     """Whether the text is usable as a name: short, printable, and free of the data files' special characters."""
     has_valid_length = len(text) <= LONGEST_NAME and len(key(text)) > 1

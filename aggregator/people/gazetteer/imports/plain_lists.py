@@ -12,7 +12,7 @@ from aggregator.utils.wordlists import load_dictionary
 
 MAX_NAME_WORDS = 6
 SAMPLE_LINES = 100  # by which a file is judged
-_LIST_MARK = re.compile(r"^(?:[-*•]|\d{1,4}[.)])\s+")  # but not the number in "50 Cent"
+LIST_MARK = re.compile(r"^(?:[-*•]|\d{1,4}[.)])\s+")  # but not the number in "50 Cent"
 _NOT_IN_NAMES = re.compile(r"[:@/=<>\x00-\x1f]|^[\W\d]*$")  # a heading, an address, binary data or a number
 TWO_NAMES = re.compile(r"\S \S+(?:, |\s*\n)[A-Z]\S* \S")  # full ones, unlike "Lind, Ada Maria"
 _NOTE_AFTER_DASH = re.compile(r" [-–—] ")
@@ -48,7 +48,7 @@ def read_names(path: Path, warn: tables.Warn, known_names: Container[str] = ()) 
 def _read_lines(path: Path, warn: tables.Warn = lambda message: None) -> Iterator[tuple[int, list[str]]]:
     for line, cells in tables.read_cells(path, warn):
         if cells and not cells[0].startswith("#"):
-            yield line, [_LIST_MARK.sub("", cells[0]), *cells[1:]]
+            yield line, [LIST_MARK.sub("", cells[0]), *cells[1:]]
 
 
 def _may_be_name(text: str) -> bool:

@@ -2,7 +2,7 @@
 
 import logging
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
@@ -32,6 +32,7 @@ log = logging.getLogger(__name__)
 
 NEWCOMERS_TTL_S = 60
 PROPOSALS_TTL_S = 3600
+MAX_LOGGED_NAMES = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,19 +113,24 @@ def apply_review(
         "alias": f"Added {review.name} as another name of {context.person_name(review.of) if review.of else ''}",
         "nobody": f"Rejected the newcomer {review.name}",
     }
-    return entry, _log_entry(reloader, entry, key, texts[review.verdict])
+    return entry, _log_entries(reloader, [entry], key, texts[review.verdict])
 
 
-def add_person(reloader: ContextReloader, person: Add, key: ApiKey) -> LoggedChange:
-    """Raises Conflict if the gazetteer refuses the person, and WriteFailed."""
-    return write_change(reloader, person, key, f"Added the person {person.name}")
+def add_people(reloader: ContextReloader, people: Sequence[Add], key: ApiKey) -> LoggedChange:
+    """Add all of the people or none, as one change. Raises Conflict if the gazetteer refuses one, and WriteFailed."""
+    with _journal_errors():
+        entries = Journal(reloader.current.config.people_file).write_all(people, f"by {key.name}")
+    names = ", ".join(person.name for person in people[:MAX_LOGGED_NAMES])
+    rest = " and others" if len(people) > MAX_LOGGED_NAMES else ""
+    text = f"Added the person {names}" if len(people) == 1 else f"Added {len(people)} people: {names}{rest}"
+    return _log_entries(reloader, entries, key, text)
 
 
 def write_change(reloader: ContextReloader, operation: Operation, key: ApiKey, text: str) -> LoggedChange:
     """Write an operation to the journal, and the text to the log of changes. Raises Conflict and WriteFailed."""
     with _journal_errors():
         entry = Journal(reloader.current.config.people_file).write(operation, f"by {key.name}")
-    return _log_entry(reloader, entry, key, text)
+    return _log_entries(reloader, [entry], key, text)
 
 
 @contextmanager
@@ -138,9 +144,10 @@ def _journal_errors() -> Iterator[None]:
         raise WriteFailed("The journal cannot be written; see the server's log") from None
 
 
-def _log_entry(reloader: ContextReloader, entry: JournalEntry, key: ApiKey, text: str) -> LoggedChange:
-    log_write(key, f"journal {entry.number}: {sanitize(entry.operation.describe())}")
-    return corrector(reloader.reload(), key).log_journal_entry(entry, text)
+def _log_entries(reloader: ContextReloader, entries: Sequence[JournalEntry], key: ApiKey, text: str) -> LoggedChange:
+    for entry in entries:
+        log_write(key, f"journal {entry.number}: {sanitize(entry.operation.describe())}")
+    return corrector(reloader.reload(), key).log_journal_entries(entries, text)
 
 
 def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) -> tuple[JournalEntry, bool]:
