@@ -43,6 +43,7 @@ from aggregator.model import HEADLINE, Revision, Story
 from aggregator.revisions.copies import corrects
 from aggregator.revisions.corrections import without_corrections
 from aggregator.revisions.merge import all_revisions, as_revision, have_same_rank, is_substitute
+from aggregator.revisions.note_forms import is_editors_note
 from aggregator.revisions.page_values import last_fetch, with_extracted_date
 from aggregator.revisions.substitutes import share_of_known_words
 from aggregator.utils.sentences import split_sentences
@@ -272,8 +273,15 @@ def _may_be_new_post(stored: Story, story: Story) -> bool:
         return has_new_date or stored.title != story.title
     if not has_new_date:
         return False
-    is_update = story.kind == "live" or story.notices or reverses(story, stored)
+    is_update = story.kind == "live" or _reports_change(story, stored) or reverses(story, stored)
     return not is_update
+
+
+def _reports_change(story: Story, stored: Story) -> bool:
+    """Return whether a page has a notice. An editor's note that both pages have may stand above every post."""
+    shared = [notice for notice in story.notices if notice in stored.notices or notice.text in stored.body]
+    standing = [notice for notice in shared if notice.kind == "update" and is_editors_note(notice.text, None)]
+    return len(story.notices) > len(standing)
 
 
 def _has_new_claim(stored: Story, story: Story) -> bool:

@@ -19,6 +19,11 @@ def test_other_news_with_a_new_date_is_another_post_unless_it_has_a_notice() -> 
     assert same_post.is_same_post_at_url(FALL, replace(DEATH, notices=(Notice("retraction", "We retract it."),)))
 
 
+def test_an_editors_note_above_every_post_does_not_make_them_one() -> None:
+    notices = (Notice("update", "Editor's note: The writer of this column is a friend of the family."),)
+    assert not same_post.is_same_post_at_url(replace(FALL, notices=notices), replace(DEATH, notices=notices))
+
+
 def test_a_poorer_source_with_graver_news_is_not_ignored() -> None:
     headline = make_story("a", "Singer dies at 78", kind="headline")
     assert not same_post.is_same_post_at_url(FALL, headline)
