@@ -10,7 +10,7 @@ from aggregator.digest.contents.quotes import choose_quote
 from aggregator.index.query.nodes import Between, Exact, Node, all_of
 from aggregator.model import Story
 from aggregator.people.unlisted import tag_unlisted
-from aggregator.search.headlines.news import headline_names
+from aggregator.search.headlines.news import headline_names, is_major_in_english
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.people import prefer_naming
 from aggregator.search.ranking.weight import news_weight
@@ -111,7 +111,7 @@ def find_alerts(
         sent = _sent_stories(event, earlier_alerts)
         relevant = _relevant_stories(events, event, scope, sent) if len(stories) > 1 else {stories[0].id}
         sources = {id for id in relevant if id in sent or not _is_old_news(events, event.stories[id], now)}
-        has_only_follow_ups = False
+        has_only_follow_ups = has_retraction = False
         if knowledge:
             event = replace(event, facts=tuple(fact for fact in event.facts if fact.story in sources))
             knowledge = replace(knowledge, stories=knowledge.stories.union(map(short_id, muted)) - superseded)
@@ -119,6 +119,7 @@ def find_alerts(
             news = _recent_news(event, knowledge, now)
             alert = _update(event, candidates, knowledge, news, judge, sent_urgent)
             has_only_follow_ups = bool(alert and not alert.urgency and all(fact.follow_up for fact in news))
+            has_retraction = bool(_list_retractions(news))
             if alert is None and earlier_alerts:
                 reported = [story for story in event.stories.values() if short_id(story.id) in knowledge.stories]
                 candidates = find_first_in_english(candidates, reported, scope.query)
@@ -132,7 +133,8 @@ def find_alerts(
         quotable = [story for story in standing if story.id in relevant or story.id in outside_turns]
         sendable = {story.id for story in quotable if _may_send_turn(events, story, turns_after, now)} - muted
         known = [story for story in stories if _is_known_without_alert(events, watch, story)]
-        checked.append(CheckedEvent(event, alert, has_only_follow_ups, quotable, sendable, known))
+        result = CheckedEvent(event, alert, has_only_follow_ups, quotable, sendable, known)
+        checked.append(replace(result, has_retraction=has_retraction))
 
     checked = add_turns(events, checked, history, stored, scope.watched, is_urgent=judge is not None)
     checked = [replace(each, alert=_complete_alert(each.alert, each, scope)) for each in checked if each.alert]
@@ -318,10 +320,20 @@ def _update(
             outlet = next(entry.name for entry in event.coverage.timeline if entry.story == lead.id)
             further = [fact for fact in news if not (fact.follow_up and fact.story == lead.id)]
             return build_alert(event, lead, [headline_fact(lead, outlet), *further], urgency)
-        if retractions := [fact for fact in news if fact.key.startswith("retracted:") and fact.story in sent_urgent]:
+        if retractions := [fact for fact in _list_retractions(news) if fact.story in sent_urgent]:
             others = (fact for fact in news if fact not in retractions)
             return build_alert(event, event.stories[retractions[0].story], [*retractions, *others], RETRACTION)
-    return build_alert(event, event.stories[news[0].story], news, "") if news else None
+    if not news:
+        return None
+    first = event.stories[news[0].story]
+    if not is_denial(first) and not (news[0].is_headline and is_major_in_english(first)):
+        retractions = _list_retractions(news)
+        news = [*retractions, *(fact for fact in news if fact not in retractions)]
+    return build_alert(event, event.stories[news[0].story], news, "")
+
+
+def _list_retractions(news: Iterable[Fact]) -> list[Fact]:
+    return [fact for fact in news if fact.key.startswith("retracted:")]
 
 
 def _recent_news(event: AnalysedEvent, knowledge: ReaderKnowledge, now: datetime) -> list[Fact]:

@@ -29,6 +29,7 @@ class CheckedEvent:
     known: the stories that the reader has had without an alert.
     is_taken_back: another alert of the same check takes back this one's death or arrest, or its reversal.
     turns: those of its alert. has_doubt: its alert has a headline that may take back a death which was sent.
+    has_retraction: its alert reports that a story was retracted.
     """
 
     event: AnalysedEvent
@@ -40,6 +41,7 @@ class CheckedEvent:
     is_taken_back: bool = False
     turns: Sequence[NewsTurn] = ()
     has_doubt: bool = False
+    has_retraction: bool = False
 
 
 def find_outside_turns(
@@ -91,8 +93,8 @@ def add_turns(
 def order_alerts(checked: Iterable[CheckedEvent]) -> tuple[Alert, ...]:
     """Return the alerts of a message in their order. The first one gives the subject.
 
-    New events come before updates. If the news turns or is denied, only new major news, such as a death, stays above
-    that. What another alert takes back comes last.
+    New events come before updates. If the news turns, is denied or is retracted, only new major news, such as a death,
+    stays above that. What another alert takes back comes last.
 
     checked: the heaviest event first.
     """
@@ -115,8 +117,8 @@ def _rank_beside_turn(alert: Alert, checked: CheckedEvent) -> int:
 
 
 def _disputes(alert: Alert, checked: CheckedEvent) -> bool:
-    """Return whether an alert takes news back or might do so, or has a denial that is new to the reader."""
-    if checked.has_doubt or any(turn.kind == "taken back" for turn in checked.turns):
+    """Return whether an alert takes news back or might do so, or has a denial or a retraction that is new."""
+    if checked.has_doubt or checked.has_retraction or any(turn.kind == "taken back" for turn in checked.turns):
         return True
     if not alert.is_update:
         return alert.quote is not None and alert.quote.label == "denial"

@@ -1,8 +1,10 @@
 """The order of the alerts in a message."""
 
+from dataclasses import replace
+
 import pytest
 
-from aggregator.model import Story
+from aggregator.model import Notice, Story
 from tests.support.digests import with_evidence
 from tests.support.durations import HOUR
 from tests.support.happenings import tag_and_label
@@ -19,6 +21,8 @@ DENIAL = with_evidence(
 REVERSAL = make_outlet_story("port", LATER, title="Odalys Merrowick calls off auction after neighbours protest")
 HAT = [make_outlet_story(site, LATER, title="Odalys Merrowick wears a green hat") for site in ("pier", "dock", "mole")]
 ARREST = tag_and_label(make_outlet_story("court", LATER, title="Odalys arrested in the harbour"))
+RETRACTED = replace(RUMOUR, fetched=LATER, notices=(Notice("retraction", "This story has been retracted."),))
+STATEMENT = with_evidence(DENIAL, "on_record", "Merrowick confirmed the sale.", "Merrowick")
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
@@ -47,8 +51,17 @@ def test_major_news_stays_above_a_denial(subscriber: Subscriber) -> None:
 
 
 def test_another_update_stays_below_new_events(subscriber: Subscriber) -> None:
-    statement = with_evidence(DENIAL, "on_record", "Merrowick confirmed the sale.", "Merrowick")
-    assert list_second_message(subscriber, statement) == [HAT[0].title, statement.title]
+    assert list_second_message(subscriber, STATEMENT) == [HAT[0].title, STATEMENT.title]
+
+
+@pytest.mark.parametrize("others", [(), (STATEMENT,)])
+def test_a_retraction_goes_above_lesser_news_and_gives_the_subject(subscriber: Subscriber, others) -> None:
+    assert list_second_message(subscriber, RETRACTED, *others) == [RUMOUR.title, HAT[0].title]
+    assert "retracted its story" in subscriber.messages()[-1]["subject"]
+
+
+def test_major_news_stays_above_a_retraction(subscriber: Subscriber) -> None:
+    assert list_second_message(subscriber, RETRACTED, ARREST) == [ARREST.title, RUMOUR.title, HAT[0].title]
 
 
 def test_a_new_event_with_a_denial_goes_above_one_with_more_outlets(subscriber: Subscriber) -> None:
