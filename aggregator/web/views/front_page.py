@@ -12,7 +12,7 @@ from aggregator.web.views.events.cards import EventCard, add_past_caveats, event
 from aggregator.web.views.events.clusters import CLUSTER_TTL_S, cluster_summaries
 from aggregator.web.views.events.hidden_outlets import OutletFilter
 from aggregator.web.views.events.leads import LeadCriteria, choose_leads
-from aggregator.web.views.events.updates import updates_since_read
+from aggregator.web.views.events.updates import updates_since_read, withdrawn_since_read
 from aggregator.web.views.front import FrontPageParams, RankedEvents
 from aggregator.web.views.lines import EventLine, event_lines
 
@@ -26,6 +26,7 @@ class FrontPage:
     all_events, events: the ranking before and after the reader's mutes.
     updates: see `updates_since_read`. tabs: see `events_by_tab`. slots, line_slots, next_slots: see `split_page`.
     lines: by event id, those beneath the cards and those that follow them.
+    withdrawn: the events that the reader has read, and whose stories were withdrawn since. They have `updates` too.
     """
 
     all_events: RankedEvents
@@ -37,6 +38,7 @@ class FrontPage:
     next_slots: Sequence[Slot]
     cards: tuple[EventCard, ...]
     lines: Mapping[str, EventLine]
+    withdrawn: tuple[EventLine, ...]
 
     def list_related(self, slot: Slot) -> tuple[tuple[EventLine, ...], int]:
         """Return the events to link beneath a card, and the number of further ones."""
@@ -73,7 +75,12 @@ def load_front_page(
     lines = outlet_filter.filter_lines(event_lines(context, line_ids, leads).values())
     if events.is_long:
         cards, lines = add_past_caveats(context, cards, lines.values(), reader.hidden)
-    return FrontPage(all_events, events, updates, tabs, slots, line_slots, next_slots, cards, lines)
+
+    is_start = params.page == 1 and params.url("/", page=None, show=None) == "/" and not is_saved
+    withdrawals = withdrawn_since_read(context, reader, events.ids) if is_start else {}
+    withdrawn = tuple(event_lines(context, list(withdrawals), {}).values())
+    updates = {**updates, **withdrawals}
+    return FrontPage(all_events, events, updates, tabs, slots, line_slots, next_slots, cards, lines, withdrawn)
 
 
 def _load_cards(context: AppContext, ids: tuple[str, ...], leads: Mapping[str, str]) -> tuple[EventCard, ...]:
