@@ -16,13 +16,14 @@ from aggregator.people.describe import describe_identity
 from aggregator.people.facts import is_listed
 from aggregator.search.analytics.trending import DEFAULT_PAST, MIN_SHOWN_STORIES, find_trending
 from aggregator.search.event_stories import group_by_event
-from aggregator.search.ranking.describe import choose_headline, find_overtaking
+from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.sites import load_outlets
 from aggregator.search.sourcing import Coverage, analyse_coverage
 from aggregator.search.sourcing.citations import denial_of
 from aggregator.search.sourcing.denials import denies
 from aggregator.search.sourcing.shown_labels import show_label
 from aggregator.search.threads import get_thread
+from aggregator.search.turns.aftermaths import judge_aftermath
 from aggregator.utils.days import Clock
 from aggregator.web.context import AppContext
 from aggregator.web.html.tree import OutletBranch, credit_tree
@@ -189,7 +190,7 @@ def _later_report_cases(stories: Sequence[Story]) -> Iterator[Case]:
     standing = [story for story in stories if not story.promotion and not story.duplicate_of]
     seen = set()
     for earlier in standing[:MAX_EVENT_STORIES]:
-        later = find_overtaking(earlier, standing, earlier.time)
+        later = judge_aftermath(earlier, standing).overtaking
         if later is None or later.id in seen or denies(later, earlier):  # a denial has a heading of its own
             continue
         seen.add(later.id)

@@ -109,6 +109,11 @@ class Edition:
         return any(line.clips is not None for line in self.roster)
 
     @property
+    def items(self) -> tuple[DigestEvent | BriefEvent, ...]:
+        """Return the events and the headlines of all its parts."""
+        return (*self.events, *self.also, *self.watched, *self.since_midnight, *self.mentions)
+
+    @property
     def lead_ids(self) -> list[str]:
         """Return the ids of the stories that give `events` and `also` their headlines, in their order."""
         return [*(event.lead.id for event in self.events), *(brief.id for brief in self.also)]

@@ -19,7 +19,6 @@ from aggregator.search.ranking.titles import best_title
 from aggregator.search.sourcing.citations import latest_denial
 from aggregator.search.sourcing.denials import denies
 from aggregator.search.turns.developments import find_development, follow_outlet, is_side_story
-from aggregator.search.turns.overtaking import list_overtaking
 
 MIN_HAPPENING_SHARE = 1 / 3  # of an event's stories
 MAX_PEOPLE = 20
@@ -94,12 +93,6 @@ def main_thread(threads: Iterable[str | None]) -> str | None:
     """The thread of an event, from that of each of its stories. They differ only while the event is being regrouped."""
     counts = Counter(filter(None, threads))
     return max(counts, key=counts.__getitem__, default=None)
-
-
-def find_overtaking(shown: Story, stories: Sequence[Story], chosen_until: datetime) -> Story | None:
-    """Return the best headline among those of `list_overtaking`, or None if there is none."""
-    changes = list_overtaking(shown, stories, chosen_until)
-    return choose_headline(changes) if changes else None
 
 
 def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Member:

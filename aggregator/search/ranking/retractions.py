@@ -19,17 +19,13 @@ class Retraction(NamedTuple):
     note: str
 
 
-def find_retraction(shown: Story, stories: Iterable[Story], since: datetime | None = None) -> Retraction | None:
-    """Return the retraction of a story, or else the latest one in its event, because the news may rest on that report.
-
-    since: another story's retraction from before this time doesn't count.
-    """
+def find_retraction(shown: Story, stories: Iterable[Story]) -> Retraction | None:
+    """Return the retraction of a story, or else the latest in its event, because the news may rest on that report."""
     if own := _read_retraction(shown):
         return own
     others = (story for story in stories if story.event_id == shown.event_id and not story.is_hidden)
     retractions = filter(None, map(_read_retraction, others))
-    recent = (retraction for retraction in retractions if since is None or retraction.at >= since)
-    return max(recent, key=lambda retraction: (retraction.at, retraction.story.id), default=None)
+    return max(retractions, key=lambda retraction: (retraction.at, retraction.story.id), default=None)
 
 
 def _read_retraction(story: Story) -> Retraction | None:

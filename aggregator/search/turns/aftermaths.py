@@ -7,6 +7,7 @@ from functools import cache
 from typing import NamedTuple
 
 from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.happenings.news import title_mentions
 from aggregator.index.base import Index, Search
 from aggregator.index.query import states
 from aggregator.index.query.nodes import Between, Exact, FixedWords, Node, Not, Words, all_of, any_of
@@ -172,8 +173,15 @@ def _is_report(story: Story, shown: Story) -> bool:
         return True
     if has_other_subject(story, shown):
         return False
-    is_comment = is_filler(story) or has_wording(story.title, "reaction")
+    is_reaction = has_wording(story.title, "reaction") and not _is_own_step(story, shown)
+    is_comment = is_filler(story) or is_reaction
     return not is_comment or takes_back_grave_news(story, shown)
+
+
+def _is_own_step(story: Story, shown: Story) -> bool:
+    """Return whether a headline opens with a person who undoes the news, as in "Quill cancels tour after backlash"."""
+    opens_with_name = any(mention.start == 0 for mention in title_mentions(story))
+    return opens_with_name and undoes(story, shown)
 
 
 def _is_outcome(later: Story, shown: Story, earlier: Sequence[Story]) -> bool:

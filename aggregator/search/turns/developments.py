@@ -48,6 +48,11 @@ def find_development(stories: Sequence[Member]) -> list[Member]:
     return []
 
 
+def is_provisional(story: Story) -> bool:
+    """Return whether a headline reports a state that often ends: something is off, or somebody is ill."""
+    return takes_back(story.title, ()) or "health" in story.happenings
+
+
 def find_next_step(stories: Sequence[Story], known: Sequence[Story]) -> tuple[Story, ...]:
     """Those whose headlines agree on new words: two outlets on two, or three on one. A lone outlet needs no second."""
     known_words = {word for story in known for text in (story.title, story.body[:MAX_CHARS]) for word in stems(text)}

@@ -58,22 +58,20 @@ def is_negative(title: str) -> bool:
     return is_negated(title) or has_wording(title, "negative")
 
 
-def choose_later_story(shown: Story, title: str, stories: Iterable[Story], zone: ZoneInfo) -> Story | None:
+def choose_later_story(shown: Story, stories: Iterable[Story], zone: ZoneInfo) -> Story | None:
     """Return the latest of these stories with a negative headline after that of *shown*, unless that is negative too.
 
     One that negates a word of that headline comes first, and an original before any duplicate.
-    A retelling doesn't count. The result is *shown* itself if its outlet has rewritten the headline.
-
-    title: the headline of *shown* as the digest has it.
+    A retelling doesn't count.
     """
-    if is_negative(title) or not is_english_or_unknown(shown.language):
+    if is_negative(shown.title) or not is_english_or_unknown(shown.language):
         return None
     negative = (story for story in stories if is_english_or_unknown(story.language) and is_negative(story.title))
-    later = [story for story in negative if story.id == shown.id or _is_later(story, shown, zone)]
-    candidates = [story for story in later if not _is_retelling(story, shown, title, zone)]
+    later = [story for story in negative if _is_later(story, shown, zone)]
+    candidates = [story for story in later if not _is_retelling(story, shown, zone)]
 
     def rank(story: Story) -> tuple[bool, bool, datetime, str]:
-        return negates(story.title, title), story.duplicate_of is None, story.time, story.id
+        return negates(story.title, shown.title), story.duplicate_of is None, story.time, story.id
 
     return max(candidates, key=rank, default=None)
 
@@ -110,13 +108,13 @@ def _has_same_headline(story: Story, other: Story) -> bool:
     return comparison_key(story.title) == comparison_key(other.title)
 
 
-def _is_retelling(story: Story, shown: Story, title: str, zone: ZoneInfo) -> bool:
-    """Return whether a story is another outlet's of the same day, and doesn't deny *title*.
+def _is_retelling(story: Story, shown: Story, zone: ZoneInfo) -> bool:
+    """Return whether a story is another outlet's of the same day, and doesn't deny the headline of *shown*.
 
     The "not" or "never" of such a headline is mostly in a quotation or an aside.
     """
     is_same_day = story.local_time(zone).date() == shown.local_time(zone).date()
-    is_denial = has_wording(story.title, "denial") or negates(story.title, title)
+    is_denial = has_wording(story.title, "denial") or negates(story.title, shown.title)
     return story.site != shown.site and is_same_day and not is_denial
 
 

@@ -4,7 +4,6 @@ Other words for the same news change nothing.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from datetime import datetime
 
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.news import happening_mentions, news_happenings
@@ -22,7 +21,6 @@ from aggregator.search.turns.undoing import (
     read_opening,
 )
 
-MAX_STORIES = 60  # the latest of an event
 # The happenings that each of these puts out of date
 EARLIER_STEPS = {
     "engaged": ("dating",),
@@ -40,21 +38,6 @@ def takes_news_back(story: Story, event: Iterable[Story]) -> bool:
     """
     earlier = (other for other in event if other.time < story.time)
     return takes_back(story.title, ()) or find_turn(story, earlier) is not None
-
-
-def list_overtaking(shown: Story, stories: Sequence[Story], chosen_until: datetime) -> list[Story]:
-    """Return the later stories that turn the news of *shown* or report a new major happening.
-
-    stories: those that may be quoted, in order of publication. They are of its event, or turn its death.
-    chosen_until: the headline was chosen among the stories before this time, so only a turn among them counts.
-    """
-    others = [story for story in stories if story.id != shown.id and is_same_language(story, shown)][-MAX_STORIES:]
-    earlier = [story for story in others if story.time <= shown.time]
-    later = [story for story in others if story.time > shown.time]
-    turns = list(filter(None, (find_turn(story, [shown], earlier) for story in later)))
-    unseen = [story for story in later if story.time >= chosen_until]
-    next_steps = [story for story in unseen if is_next_step(story, shown, earlier)]
-    return next_steps or list_decisive(turns)
 
 
 def list_decisive(turns: Sequence[NewsTurn]) -> list[Story]:

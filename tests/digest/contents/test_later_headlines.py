@@ -159,7 +159,7 @@ def test_a_negation_of_the_news_comes_before_a_later_one_of_something_else():
     planned = make_report("quay", "Odalys Merrowick plans a concert")
     taken_back = make_report("port", "Odalys Merrowick will focus on family, not concert", NIGHT)
     other = make_report("pier", "Fans can't find Odalys Merrowick", NIGHT + HOUR)
-    assert choose_later_story(planned, planned.title, [taken_back, other], ZoneInfo("UTC")) == taken_back
+    assert choose_later_story(planned, [taken_back, other], ZoneInfo("UTC")) == taken_back
 
 
 RETELLING = "Odalys Merrowick starts a fundraiser: ‘I will never forget this’"
@@ -177,7 +177,7 @@ RETELLING = "Odalys Merrowick starts a fundraiser: ‘I will never forget this�
 )
 def test_another_outlets_headline_of_the_same_day_must_deny_the_news(site, title, zone, is_shown):
     story = replace(make_report(site, title, NOON + 5 * HOUR), id="later")
-    assert (choose_later_story(FIRST, CLAIM, [story], ZoneInfo(zone)) == story) == is_shown
+    assert (choose_later_story(FIRST, [story], ZoneInfo(zone)) == story) == is_shown
 
 
 @pytest.mark.parametrize(

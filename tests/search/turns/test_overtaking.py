@@ -5,13 +5,11 @@ from dataclasses import replace
 import pytest
 
 from aggregator.model import Story
-from aggregator.search.ranking.describe import find_overtaking
+from aggregator.search.turns.aftermaths import judge_aftermath
 from tests.support.digests import with_evidence
 from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.overnight import NIGHT, make_report
-
-MIDNIGHT = NOON + 12 * HOUR
 
 
 def make_story(words: str, site: str = "quay", at=NOON) -> Story:
@@ -21,7 +19,7 @@ def make_story(words: str, site: str = "quay", at=NOON) -> Story:
 
 def is_overtaken(shown: Story, later_words: str, *earlier: Story) -> bool:
     later = make_story(later_words, "port", NIGHT)
-    return find_overtaking(shown, [*earlier, shown, later], MIDNIGHT) == later
+    return judge_aftermath(shown, [*earlier, shown, later]).overtaking == later
 
 
 @pytest.mark.parametrize(
