@@ -2,6 +2,7 @@
 
 import pytest
 
+from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.news import news_happenings
 from tests.support.happenings import make_labelled_story
 from tests.support.newsroom import ODALYS
@@ -27,6 +28,8 @@ def test_no_word_hides_the_news(title: str, kind: str) -> None:
     "title",
     [
         "Odalys ally dies at 80",
+        "Odalys-Backed Group and Collection of Stars Support Paper in Lawsuit Filing",
+        "Odalys-led band sued over song",
         "Odalys bully dies at 80",
         "Odalys nearly dies in a fire",
         "Odalys almost dies on stage",
@@ -39,3 +42,19 @@ def test_no_word_hides_the_news(title: str, kind: str) -> None:
 )
 def test_these_are_not_news_of_the_person(title: str) -> None:
     assert news_happenings(make_labelled_story(title), [ODALYS.id]) == ()
+
+
+@pytest.mark.parametrize(
+    ("title", "is_arrest"),
+    [
+        ("Odalys charged at by a bull on set", False),
+        ("Odalys Booked For 2027 Harbour Winter Classic", False),
+        ("Odalys booked for the Vennesund Festival in June", False),
+        ("Odalys charged at Vennesund court", True),
+        ("Odalys booked for assault at 2027 festival", True),
+        ("Odalys booked for disrupting concert", True),
+        ("Odalys booked for concert brawl", True),
+    ],
+)
+def test_a_bull_and_a_show_make_no_arrest(title: str, is_arrest: bool) -> None:
+    assert ("arrest" in detect_happenings(title)) == is_arrest
