@@ -70,6 +70,9 @@ PARTICLES = _LISTS.words("PARTICLES")
 FUNCTION_WORDS = _LISTS.words("FUNCTION_WORDS")
 """Words that are never part of a name, even when capitalised."""
 
+ADJECTIVE_ENDINGS = _LISTS.words("ADJECTIVE_ENDINGS")
+"""After a hyphen, these make an adjective of a name, as regular participles do: "Al Fenn-Led"."""
+
 COMMON_WORDS = _LISTS.words("COMMON_WORDS")
 """Ordinary words that are also names. At the start of a sentence their capital proves nothing."""
 

@@ -76,3 +76,25 @@ def test_a_name_that_stands_for_the_person_is_tagged(sentence: str) -> None:
 )
 def test_shipped_names_that_often_mean_something_else_need_more(shipped_tagger: Tagger, title: str, body: str) -> None:
     assert shipped_tagger.tag(title, body).people == ()
+
+
+@pytest.mark.parametrize(
+    ("title", "body", "is_tagged"),
+    [
+        ("Michael Pell Anvers Dies: Animator Was 48", "Michael Pell Anvers, an animator, died on Monday.", False),
+        ("Michael Pell Anvers Dies", "Michael Pell Anvers, known to all as Pell Anvers, died on Monday.", True),
+        ("Marine Pell Anvers Dies", "The former Marine Pell Anvers died on Monday.", True),
+        ("Pell Anvers Opens Shop", "Michael Pell Anvers, a designer, opened a shop on Monday.", True),
+    ],
+)
+def test_a_full_name_that_always_follows_one_first_name_is_a_strangers(title: str, body: str, is_tagged: bool) -> None:
+    assert bool(TAGGER.tag(title, body).people) == is_tagged
+
+
+@pytest.mark.parametrize(
+    ("ending", "is_subject"),
+    [("Led", True), ("Produced", True), ("Curated", True), ("Starring", True), ("Okafor", False), ("Fred", False)],
+)
+def test_title_case_makes_no_double_surname_of_an_adjective(ending: str, is_subject: bool) -> None:
+    people = TAGGER.tag(f"Jane Oddlestone-{ending} Harbour Series Adds Four To Cast", "It begins in the spring.").people
+    assert [person.role for person in people] == ["about"] * is_subject
