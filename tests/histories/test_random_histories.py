@@ -77,8 +77,9 @@ class Histories(RuleBasedStateMachine):
         is_blocking=st.booleans(),
         gap=POSITIONS,
         edit_item=SELECTORS,
+        date=st.sampled_from((*DATES, None)),
     )
-    def start(self, has_numbers, lacks_summaries, is_blocking, gap, edit_item):
+    def start(self, has_numbers, lacks_summaries, is_blocking, gap, edit_item, date):
         self.outlet = ChangingOutlet(has_numbers=has_numbers, has_summaries=not lacks_summaries)
         self.outlet.is_blocking = is_blocking
         self.history = self.stack.enter_context(open_history(self.folder, self.outlet, self.address))
@@ -87,6 +88,9 @@ class Histories(RuleBasedStateMachine):
         self.history.wait(gap)
         self.outlet.publish()
         self.history.crawl(5)
+        if date:
+            self.history.set_dateline(self.outlet.posts[0], "published", date)
+            self.history.set_dateline(self.outlet.posts[0], "author", EDITORS_AUTHOR)
 
     def teardown(self):
         self.stack.close()
