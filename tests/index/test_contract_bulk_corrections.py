@@ -24,6 +24,7 @@ from tests.support.durations import HOUR
 from tests.support.newsroom import NOON, ODALYS, make_full_story
 from tests.support.stories import unique_body
 from tests.support.story_copy import export_all, export_changes, load_changes
+from tests.support.watches import Subscriber
 from tests.support.web import make_web_gazetteer
 
 CORRECTIONS = [("hide", ""), ("promotion", ""), ("remove-person", "The Merrow"), ("remove-topic", "lawsuit")]
@@ -274,6 +275,17 @@ def test_other_outlets_reprints_take_the_place_of_a_rejected_site_until_the_undo
     assert list_corrected(index) == {HOTEL.id, WAX.id, GARDEN.id, NEWS.id}
     corrector.undo(change.id)
     assert list_news(index) == {HOTEL.id, WAX.id, GARDEN.id, NEWS.id}
+
+
+def test_a_reprint_that_takes_the_place_of_a_hidden_site_is_not_sent_as_new(corrector, index, tmp_path):
+    subscriber = Subscriber(index, corrector.config, tmp_path / "alerts")
+    subscriber.watch(query="title:wax")
+    subscriber.check()
+    put_and_group(index, [make_post("wax", "port", "paid-wax", 2)])
+    subscriber.check(NOON + 3 * HOUR)
+    correct_site(corrector)
+    subscriber.check(NOON + 6 * HOUR)
+    assert subscriber.titles() == [[WAX.title]]
 
 
 def test_a_hidden_site_keeps_its_own_later_reprint_hidden(corrector, index):

@@ -1,4 +1,4 @@
-"""Keeps watches from reporting stories that look new only because of an upgrade, or of an editor's date."""
+"""Keeps watches from reporting stories that look new only because of an upgrade, or of an editor's correction."""
 
 from collections.abc import Collection, Iterable, Iterator
 from datetime import UTC, datetime
