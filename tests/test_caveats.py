@@ -34,6 +34,8 @@ SITUATIONS = {
 IN_TWO_EVENTS = OTHERS[4]
 RETRACTED_NAME, RETRACTED_CLAIM = OTHERS[13], "charged with theft of a ferry"
 NOTICE = Notice("retraction", "We have retracted this story, because its source has lied.")
+NOTED_NAME, NOTED_CLAIM = OTHERS[22], "sues harbour master over mooring"
+NOTE = Notice("update", "Editor's note: We no longer stand by this story.")
 VIEWS = [
     ("page", f"/?day={YESTERDAY}&celebrity={{person}}"),
     ("page", f"/?{MONTH}&celebrity={{person}}"),
@@ -95,6 +97,9 @@ def make_stories():
         elif later:
             yield from make_event(TODAY, f"{name} {later}", event=title, site="latecomer", **fields)
     yield from make_retracted_event()
+    title = f"{NOTED_NAME} {NOTED_CLAIM}"
+    fields = {"is_history": False, "thread": story_id(title)[:12], "fetched": NOW.now, "first_seen": NOW.now}
+    yield from make_event(YESTERDAY, title, 3, notices=(NOTE,), fetches=(Fetch(NOW.now, "", (NOTE,)),), **fields)
 
 
 def make_retracted_event():
@@ -145,7 +150,7 @@ def views(request, tmp_path_factory):
 @pytest.fixture(scope="module")
 def people_file(tmp_path_factory):
     path = tmp_path_factory.mktemp("people") / "people.toml"
-    path.write_text("".join(f'[[person]]\nname = "{name}"\n' for name in (*SITUATIONS, RETRACTED_NAME)))
+    path.write_text("".join(f'[[person]]\nname = "{name}"\n' for name in (*SITUATIONS, RETRACTED_NAME, NOTED_NAME)))
     return path
 
 
@@ -165,6 +170,19 @@ def test_a_view_quotes_the_retraction_of_another_report(views, kind, view, peopl
     text = getattr(views, kind)(view.format(person=make_named_person(RETRACTED_NAME).id, story=id, thread=id[:12]))
     assert "Another report was retracted" in text
     assert NOTICE.text in text
+
+
+@pytest.mark.parametrize(("kind", "view"), VIEWS)
+def test_a_view_quotes_the_note_of_the_outlet(views, kind, view, people_file, monkeypatch):
+    monkeypatch.setenv("AGGREGATOR_PEOPLE_FILE", str(people_file))
+    id = story_id(f"{NOTED_NAME} {NOTED_CLAIM}")
+    text = getattr(views, kind)(view.format(person=make_named_person(NOTED_NAME).id, story=id, thread=id[:12]))
+    assert "Note by its outlet" in text
+    assert "We no longer stand by this story." in text
+
+
+def test_the_page_of_an_event_quotes_the_note_of_each_story_once(views):
+    assert views.page(f"/clusters/{story_id(f'{NOTED_NAME} {NOTED_CLAIM}')}").count("We no longer stand by") == 3
 
 
 def test_a_death_that_was_taken_back_is_no_recent_report(views):

@@ -1,7 +1,7 @@
 """Atom, RSS and JSON feeds of searches, celebrities and threads."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from email.utils import format_datetime
@@ -20,6 +20,7 @@ from aggregator.index.audit_log import last_correction_time
 from aggregator.index.query.nodes import Exact, Node
 from aggregator.model import Story
 from aggregator.search import SearchRequest, SearchResult
+from aggregator.search.ranking.caveats import Caveat
 from aggregator.utils.printable import sanitize
 from aggregator.utils.templates import safe_url
 from aggregator.web.api.responses import error_responses
@@ -29,7 +30,7 @@ from aggregator.web.requests.forwarded import public_url
 from aggregator.web.requests.parameters import SearchParams, run_search
 from aggregator.web.views.events.threads import load_thread
 from aggregator.web.views.followed import search_title
-from aggregator.web.views.quotations import in_quotation_marks
+from aggregator.web.views.quotations import in_quotation_marks, quote_notes
 from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import serialize_results
 
@@ -54,7 +55,7 @@ class StoryFeed:
     """home: the URL of the page with the same stories. address: the URL of the feed.
 
     outlets: the outlet names by site. images: the picture URLs at the outlets, by story id.
-    changes: for each story, when a crawl last found it changed.
+    changes: for each story, when a crawl last found it changed. notes: its corrections and notes, by story id.
     """
 
     title: str
@@ -64,6 +65,7 @@ class StoryFeed:
     outlets: Mapping[str, str] = field(default_factory=dict)
     images: Mapping[str, str] = field(default_factory=dict)
     changes: tuple[datetime, ...] = ()
+    notes: Mapping[str, Sequence[Caveat]] = field(default_factory=dict)
 
     @property
     def changed(self) -> datetime:
@@ -76,8 +78,9 @@ class StoryFeed:
         return [*story.authors, self.outlets.get(story.site, story.site)]
 
     def paragraphs(self, story: StorySummary) -> list[str]:
-        """The text of an entry: the excerpt, then the label with its sentence and outlet."""
-        paragraphs = [excerpt.text for excerpt in story.excerpts[:1]]
+        """Return the text of an entry: the outlet's notes, the excerpt, and the label with its sentence and outlet."""
+        paragraphs = [f"{note.heading}: {in_quotation_marks(note.text)}" for note in self.notes.get(story.id, ())]
+        paragraphs += [excerpt.text for excerpt in story.excerpts[:1]]
         if not (story.shown_heading and story.sentence) or story.withdrawal:
             return paragraphs
         outlet = self.outlets.get(story.site, story.site)
@@ -222,6 +225,7 @@ def _feed_response(
         outlets={story.site: context.site_name(story.site) for story in page.stories},
         images={story.id: safe_url(story.image) for story in stored if story.image},
         changes=tuple(map(_find_last_change, stored)),
+        notes=quote_notes(stored),
     )
     headers = {}
     # After a correction, no date is right: its own could hide a story that was fetched before it, but stored after it.

@@ -31,6 +31,13 @@ def test_a_feed_has_the_newest_stories_with_an_excerpt_and_the_outlets_link(clie
     assert END_OF_BODY not in response.text
 
 
+def test_an_entry_begins_with_the_note_of_its_outlet(index: Index) -> None:
+    note = "Editor's note: We no longer stand by this story."
+    add_stories(index, [replace(make_full_story(), notices=(Notice("update", note),))])
+    (item,) = make_client(make_app(index)).get("/feeds/search.json").json()["items"]
+    assert item["content_text"].startswith(f"Note by its outlet: “{note}”")
+
+
 def test_a_search_is_available_as_a_json_feed(client: TestClient) -> None:
     response = client.get("/feeds/search.json?q=race&since=2026-11-18&sort=relevance")
     assert response.headers["content-type"] == "application/feed+json; charset=utf-8"

@@ -7,8 +7,6 @@ from functools import partial
 
 from aggregator.index import Hit
 from aggregator.model import Story
-from aggregator.revisions.notes import find_notes
-from aggregator.search.ranking.caveats import Caveat, find_caveats
 from aggregator.search.ranking.summary import choose_summary
 from aggregator.search.sites import add_publishers
 from aggregator.search.sourcing import Coverage, TimelineEntry, analyse_coverage
@@ -123,13 +121,6 @@ def story_summaries(context: AppContext, detail: ClusterDetail) -> dict[str, str
     ids = [entry.story for entry in detail.coverage.timeline if entry.role != "repeats" and not entry.copy_of]
     summaries = (choose_summary((), story) for story in context.index.get(ids) if story)
     return {summary.story.id: summary.sentence for summary in summaries if summary}
-
-
-def quote_story_notes(context: AppContext, detail: ClusterDetail) -> dict[str, list[Caveat]]:
-    """Return the corrections and notes of each story in the timeline that has any, by story id."""
-    stories = cluster_stories(context, detail.cluster.id)[:MAX_TIMELINE_STORIES]
-    caveats = {story.id: find_caveats(story) for story in stories if find_notes(story)}
-    return {id: [quote for quote in found.quotes if quote.kind == "note"] for id, found in caveats.items()}
 
 
 def _build_detail(context: AppContext, id: str) -> ClusterDetail | None:
