@@ -184,6 +184,10 @@ def test_a_report_has_no_timeline_of_a_minor(client):
     assert (child["chronology"], child["totals"]["stories"]) == (None, 1)
 
 
+def test_a_report_on_a_group_does_not_list_a_minor(client):
+    assert [section["name"] for section in get_json(client, "/report", celebrity="harbour-family")["people"]] == [HER]
+
+
 def test_a_report_needs_a_subject(client):
     assert "give a name" in get_json(client, "/report", 400)["detail"]
 

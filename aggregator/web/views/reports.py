@@ -83,6 +83,14 @@ def _count_sections(subject: ReportSubject) -> int:
     return max(len(subject.people), 1) if isinstance(subject, QuerySubject) else 1
 
 
+def _without_private_members(context: AppContext, subject: ReportSubject) -> ReportSubject:
+    """Keep a group from getting a section for a minor or a private person, whom its page doesn't list either."""
+    if not isinstance(subject, QuerySubject) or subject.kind != "group":
+        return subject
+    listed = tuple(filter(context.is_listed, subject.people))
+    return replace(subject, people=listed) if listed else replace(subject, is_whole=True)
+
+
 def _without_private_timeline(context: AppContext, section: PersonCoverage) -> PersonCoverage:
     """Remove the timeline of a minor or a private person, which their own page doesn't offer either."""
     return replace(section, chronology=None) if section.has_tag and not context.is_listed(section.id) else section
@@ -95,5 +103,5 @@ def _find_subjects(values: Sequence[str], context: AppContext) -> list[ReportSub
         is_group_id = bool(context.gazetteer.members(name))
         if not (found := find_subjects(name, context.gazetteer, context.index, means_people=is_group_id)):
             raise context.unknown_person(name)
-        subjects += found
+        subjects += [_without_private_members(context, subject) for subject in found]
     return subjects
