@@ -9,6 +9,7 @@ from aggregator.digest.building.clips import clip_since_midnight
 from aggregator.digest.building.composing import compose, gather_unreported
 from aggregator.digest.building.roster import name_since_midnight, note_stories
 from aggregator.digest.building.since_midnight import find_since_midnight
+from aggregator.digest.building.untagged import add_untagged
 from aggregator.digest.building.updates import update_edition
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.editing.applying import apply_stored_edits, find_edits, trim_since_midnight
@@ -44,9 +45,11 @@ class DigestComposer:
         """
         store = self.series.inherit_records(self.index, self.store, backlog.first_day if backlog else day)
         stories = gather_unreported(self.index, store, day, self.clock, self.series.parse_query(), backlog)
+        stories = replace(stories, chosen=self.series.list_chosen())
+        if stories.wants_every_story(self.config.digest_events):
+            stories = add_untagged(self.index, stories, self.get_gazetteer())
         if only:
             stories = stories.limited_to(only)
-        stories = replace(stories, chosen=self.series.list_chosen())
         return StoredDigest.from_edition(self.build_edition(stories, self.make_reader()), stories)
 
     def build_edition(self, stories: DayStories, reader: ReaderProfile, *, with_sections: bool = True) -> Edition:

@@ -12,7 +12,7 @@ from aggregator.digest.building.old_news import find_turns
 from aggregator.digest.building.retellings import group_retellings
 from aggregator.digest.building.sections import build_entry
 from aggregator.digest.building.suitability import is_rumour
-from aggregator.digest.chosen import Appearance, DayAppearances, find_appearances
+from aggregator.digest.chosen import NAME_ONLY, Appearance, ChosenPerson, DayAppearances, find_appearances
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.contents.items import BriefEvent, Clip
 from aggregator.digest.contents.quotes import quote_story
@@ -60,9 +60,18 @@ def add_clips(
     def complete(line: RosterLine) -> RosterLine:
         appearances = day.appearances.of_person(line.person)
         clips, mentions = builder.list_own(appearances), builder.list_mentions(appearances)
-        return replace(line, clips=clips, mentions=mentions, max_lines=lines_per_day * edition.day_count)
+        untagged = _list_untagged(day.untagged.get(line.person, ()), day.clock.zone, reader)
+        max_lines = lines_per_day * edition.day_count
+        return replace(line, clips=clips, mentions=mentions, untagged=untagged, max_lines=max_lines)
 
     return replace(edition, roster=tuple(map(complete, edition.roster)))
+
+
+def _list_untagged(stories: Sequence[Story], zone: ZoneInfo, reader: ReaderProfile) -> tuple[Clip, ...]:
+    """Return the clips of the headlines that have a person's name without their tag."""
+    unwanted_ids = _find_unwanted_ids(stories, DayAppearances({}, {}), reader)
+    wanted = (story for story in stories if story.id not in unwanted_ids)
+    return tuple(_clip_story(story, NAME_ONLY, "", zone, is_essential=is_denial(story)) for story in wanted)
 
 
 def clip_since_midnight(index: Index, edition: Edition, day: DayStories, reader: ReaderProfile) -> Edition:
@@ -111,9 +120,15 @@ def correct_clips(index: Index, edition: Edition) -> Edition:
             clips=_merge(line.clips or (), [clip for clip in of_day if clip.role == "about"], corrected),
             overnight=_merge(line.overnight, [clip for clip in of_night if clip.role == "about"], corrected),
             mentions=_merge(line.mentions, [clip for clip in of_day if clip.role != "about"], corrected),
+            untagged=tuple(clip for clip in line.untagged if not _is_decided(corrected.get(clip.id), line.person)),
         )
 
     return replace(edition, roster=tuple(map(correct, edition.roster)))
+
+
+def _is_decided(corrected: Story | None, person: ChosenPerson) -> bool:
+    """Return whether an editor has said that a story means a person, or that it doesn't."""
+    return corrected is not None and any(correction.value in person.ids for correction in corrected.corrections)
 
 
 def _rebuild_clip(appearance: Appearance, shown: Clip | BriefEvent, zone: ZoneInfo) -> Clip:
@@ -200,6 +215,11 @@ def _build_clip(appearance: Appearance, zone: ZoneInfo, *, is_essential: bool) -
     story = appearance.story
     role = "about" if appearance.is_about else appearance.role
     words = "" if appearance.is_in_headline else naming_sentence(story, appearance.ids)
+    return _clip_story(story, role, words, zone, is_essential=is_essential)
+
+
+def _clip_story(story: Story, role: str, words: str, zone: ZoneInfo, *, is_essential: bool) -> Clip:
+    """Return the clip of a story. words: those that name the person, unless its headline does."""
     entry = build_entry(story, role, zone, words=words)
     values = {field.name: getattr(entry, field.name) for field in fields(entry)}
     values["event"] = story.event_id

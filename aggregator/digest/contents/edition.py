@@ -99,7 +99,7 @@ class Edition:
     @property
     def is_empty(self) -> bool:
         """Return whether the digest is neither final nor worth sending. Mentions count only for a watch."""
-        has_clips = any(line.clips or (self.watch and line.mentions) for line in self.roster)
+        has_clips = any(line.clips or line.untagged or (self.watch and line.mentions) for line in self.roster)
         has_places = self.watch and self.roster and (self.also or self.mentions)
         return not (self.events or self.changes or has_places or has_clips)
 
@@ -240,8 +240,8 @@ class Edition:
             )
         if self.people:
             return ngettext(
-                "No story from this day%(zone)s is about them or names them in its headline.",
-                "No story from these days%(zone)s is about them or names them in its headline.",
+                "No story from this day%(zone)s was found to be about them.",
+                "No story from these days%(zone)s was found to be about them.",
                 days,
                 zone=zone,
             )

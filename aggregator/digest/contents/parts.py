@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from aggregator.config.translation import with_colon
+from aggregator.config.translation import gettext, with_colon
 from aggregator.digest.contents.items import (
     BriefEvent,
     Clip,
@@ -42,6 +42,7 @@ class PartItem:
     whose: the names of the chosen people whom it is about, or whom it mentions.
     time: when it was published, in words. retellings: the stories that are linked by the names of their outlets.
     is_line: it stands for one story of a chosen person, and not for an event.
+    may_be_namesake: its headline has the name above it, but may mean somebody else.
     """
 
     news: News | None
@@ -50,6 +51,13 @@ class PartItem:
     time: str = ""
     retellings: tuple[Clip, ...] = ()
     is_line: bool = False
+    may_be_namesake: bool = False
+
+    @property
+    def after_outlet(self) -> str:
+        """Return what follows the name of its outlet on a line: its time, and any doubt about whom it means."""
+        time = f", {self.time}" if self.time else ""
+        return f"{time}. {gettext('Somebody else may be meant')}" if self.may_be_namesake else time
 
     @property
     def story_id(self) -> str:

@@ -38,6 +38,7 @@ class RosterLine:
     clips: all their own stories, in the order of printing. It is None in a top list, and in a digest that 0.18 stored.
     overnight: the same since midnight. mentions: all other stories that name them, the best first.
     max_lines: how many of the clips are printed as a line. The others are counted.
+    untagged: the headlines that have their name but not their tag, so that somebody else may be meant.
     known_ids: their stories that the reader at hand has had in an earlier digest. The JSON format leaves this out.
     major_news: those of their stories that have major news. The JSON format leaves this out too.
     """
@@ -53,6 +54,7 @@ class RosterLine:
     max_lines: int = 0
     known_ids: tuple[str, ...] = ()
     major_news: tuple[MajorNews, ...] = ()
+    untagged: tuple[Clip, ...] = ()
 
     def rate(self, story_id: str) -> Gravity:
         """Return how grave the news of one of their stories is."""
@@ -60,7 +62,7 @@ class RosterLine:
 
     @property
     def all_clips(self) -> tuple[Clip, ...]:
-        return (*(self.clips or ()), *self.overnight, *self.mentions)
+        return (*(self.clips or ()), *self.overnight, *self.mentions, *self.untagged)
 
     @property
     def standing_clips(self) -> list[Clip]:
@@ -79,8 +81,14 @@ class RosterLine:
 
     @property
     def unsure_mentions(self) -> list[Clip]:
-        """Return the stories that print their name without their tag. These are listed under no name."""
-        return [clip for clip in self.mentions if clip.url and clip.role == NAME_ONLY]
+        """Return the stories that print their name without their tag, except `untagged`. They stand under no name."""
+        untagged_ids = {clip.id for clip in self.untagged}
+        return [clip for clip in self.mentions if clip.url and clip.role == NAME_ONLY and clip.id not in untagged_ids]
+
+    @property
+    def standing_untagged(self) -> list[Clip]:
+        """Return those of `untagged` that have not been taken down."""
+        return [clip for clip in self.untagged if clip.url]
 
     @property
     def shown_mentions(self) -> list[Clip]:

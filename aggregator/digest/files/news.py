@@ -128,6 +128,7 @@ def _without_clips(edition: Edition, ids: Collection[str]) -> Edition:
     roster = []
     for line in edition.roster:
         kept = replace(line, clips=keep(line.clips or ()), overnight=keep(line.overnight), mentions=keep(line.mentions))
+        kept = replace(kept, untagged=keep(line.untagged))
         if kept.all_clips or not line.all_clips:
             roster.append(kept)
     return replace(

@@ -35,6 +35,8 @@ def arrange_clips(edition: Edition) -> Arrangement:
     roster = _sort_people(edition)
     owners = _list_owners(roster)
     own_items = [_place_own_stories(edition, line, owners, places) for line in roster]
+    for line, items in zip(roster, own_items, strict=True):  # these come second, so that a tag decides on the place
+        items += _place_untagged(edition, line, places)
     nobodys_part = _build_nobodys_part(edition, places)
     mention_parts = list(_build_overnight_mention_parts(edition, places))
     mention_parts += (_build_mention_part(edition, line, places) for line in edition.roster)
@@ -118,6 +120,14 @@ def _place_own_stories(edition: Edition, line: RosterLine, owners: Owners, place
     return [_build_item(row, _name_owners(owners, line, row.clip), edition, events.get(row.clip.id)) for row in shown]
 
 
+def _place_untagged(edition: Edition, line: RosterLine, places: HeadlinePlaces) -> list[PartItem]:
+    """Return a line for each new headline that has a person's name without their tag, and add the places."""
+    new = [clip for clip in line.standing_untagged if places.is_new(clip)]
+    shown = cut_rows(fold_rows(new), line.max_lines)
+    places.add([*row.clips for row in shown], line.person.name)
+    return [replace(_build_item(row, line.person.name, edition), may_be_namesake=True) for row in shown]
+
+
 def _name_owners(owners: Owners, first: RosterLine, clip: Clip) -> str:
     """Return the names of all whose own story this is. A chat and a feed print them, because they have no headings."""
     names = [first.person.name, *owners[clip.id]]
@@ -129,8 +139,10 @@ def _build_person_part(
 ) -> DigestPart:
     """Return a person's items, and the counts of their other stories. places: those of the whole digest."""
     if not line.own_clips:
-        return DigestPart("person")
-    notes = list(_count_own_stories(line, places))
+        note = _join_sentences(_count_untagged(line, places))
+        path = _search_path(line.person, line.untagged, edition.start, edition.until, field="untagged")
+        return DigestPart("person", line.person.name, tuple(items), note, path=path)
+    notes = [*_count_own_stories(line, places), *_count_untagged(line, places)]
     if not line.shown_mentions:
         notes += _count_mentions(len(line.sure_mentions))
     end = None if line.overnight else edition.until
@@ -150,6 +162,16 @@ def _count_own_stories(line: RosterLine, places: HeadlinePlaces) -> Iterator[str
     if known_count:
         yield ngettext(
             "%(num)s story was in an earlier digest", "%(num)s stories were in an earlier digest", known_count
+        )
+
+
+def _count_untagged(line: RosterLine, places: HeadlinePlaces) -> Iterator[str]:
+    """Yield the sentence that counts a person's untagged headlines which are not printed under their name."""
+    if count := sum(places.find_name(clip) != line.person.name for clip in line.standing_untagged):
+        yield ngettext(
+            "%(num)s further headline has this name, but somebody else may be meant",
+            "%(num)s further headlines have this name, but somebody else may be meant",
+            count,
         )
 
 
@@ -248,13 +270,15 @@ def _join_sentences(sentences: Iterable[str]) -> str:
     return " ".join(f"{sentence.removesuffix('.')}." for sentence in sentences)  # a name may end in a full stop
 
 
-def _search_path(person: ChosenPerson, clips: Iterable[Clip], start: datetime, end: datetime | None) -> str:
+def _search_path(
+    person: ChosenPerson, clips: Iterable[Clip], start: datetime, end: datetime | None, *, field: str = "celebrity"
+) -> str:
     """Return the path of the web page with a person's stories of a period, and with those that came late.
 
     It has times and not days, because the web pages may have another time zone than the digest.
     """
     name = person.name.replace('"', " ")
-    query = " OR ".join(f"celebrity:{id}" for id in person.ids) or f'celebrity:"{name}"'
+    query = " OR ".join(f"{field}:{id}" for id in person.ids) or f'celebrity:"{name}"'
     since = min([start, *(clip.published for clip in clips if clip.published)])
     times = {"since": since, "until": end}
     period = {key: f"{time.astimezone(UTC):%Y-%m-%dT%H:%MZ}" for key, time in times.items() if time}

@@ -85,13 +85,15 @@ def _add_clips(event_rows: Iterable[Row], edition: Edition) -> Iterator[Row]:
 
 
 def _list_clips(edition: Edition, event_story_ids: Collection[str]) -> Iterator[tuple[str, str, Clip]]:
-    """Yield the part, the person's name and the clip: all own stories, and then the mentions that have a row."""
+    """Yield the part, the person's name and the clip: all own stories, and then the others that have a row."""
     for line in edition.roster:
         yield from (("overnight", line.person.name, clip) for clip in line.overnight)
         yield from (("clips", line.person.name, clip) for clip in line.clips or ())
     for line in edition.roster:
         listed_ids = {*event_story_ids, *(clip.id for clip in (*line.shown_mentions, *line.unsure_mentions))}
+        listed_ids -= {clip.id for clip in line.untagged}
         yield from (("mentions", line.person.name, clip) for clip in line.mentions if clip.id in listed_ids)
+        yield from (("untagged", line.person.name, clip) for clip in line.standing_untagged)
 
 
 def _clip_row(part: str, name: str, clip: Clip) -> Row:

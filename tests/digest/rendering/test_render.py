@@ -223,7 +223,7 @@ def test_json_contains_the_whole_edition() -> None:
 @pytest.mark.parametrize("form", ["html", "markdown", "atom"])
 def test_an_empty_day_shows_a_notice(form: Format) -> None:
     assert "No story from this day" in render(EMPTY_EDITION, form)
-    assert "names them in its headline." in render(replace(EMPTY_EDITION, people=("odalys-merrowick",)), form)
+    assert "was found to be about them." in render(replace(EMPTY_EDITION, people=("odalys-merrowick",)), form)
 
 
 @pytest.mark.parametrize("form", FILE_FORMATS)
