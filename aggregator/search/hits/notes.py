@@ -14,6 +14,8 @@ def describe_interpretation(meaning: Interpretation) -> Iterator[str]:
     for _, kind in meaning.happenings:
         topic = f"“{HAPPENINGS[kind].topic}” (happening:{kind})"
         yield f"Filtered by the topic {topic}. Put the words in quotes to search for them."
+    for name in meaning.dropped_names:
+        yield f"{name!r} was left out as a common word. If it is a name, add the surname or put it in quotes."
     for chip in meaning.names:
         if chip.meant:
             yield _describe_correction(chip.text, chip.meant)

@@ -27,6 +27,7 @@ from aggregator.search.interpretation.plan import Plan
 from aggregator.search.interpretation.scoring import match_word
 from aggregator.search.interpretation.word_corrections import find_word_corrections, replace_words
 from aggregator.search.meaning import Interpretation
+from aggregator.search.names.dropped_names import find_dropped_names
 from aggregator.search.names.lookup import remove_possessive
 from aggregator.search.names.name_recognition import MAX_NAME_WORDS, NameMatch, NameRecogniser
 from aggregator.search.names.name_words import is_ordinary
@@ -173,6 +174,8 @@ class Interpreter:
         meaning = self._keep_names_apart(self._interpret_words(parsed, plan, is_indexed, guesses))
         asked = all_of(parsed.node, plan.search.query)
         meaning = replace(meaning, unlisted=find_unlisted(meaning, asked, plan.is_stored_name))
+        if not plan.query.headline:
+            meaning = replace(meaning, dropped_names=find_dropped_names(plan.request.text, meaning))
         if plan.search.sort in ("newest", "oldest"):
             return meaning
         meaning = prefer_own_news(meaning, asked, self._gazetteer, plan.ages_from(parsed.node))
