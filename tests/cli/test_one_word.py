@@ -182,7 +182,8 @@ def test_the_tools_for_assistants_say_whom_they_mean(news):
 
 
 def test_the_page_of_a_word_leads_to_its_search_or_offers_the_people(client):
-    assert client.get("/celebrities/Tarnwick").headers["location"] == "/search?celebrity=Tarnwick"
+    assert client.get("/celebrities/Oddle").headers["location"] == "/search?celebrity=Oddle"
+    assert get_page(client, "/celebrities/Tarnwick").xpath("//main//li/a/text()")[0] == "Zelda Tarnwick"
     assert get_page(client, "/celebrities/Quillby").xpath("//main//li/a/text()") == ["Milo Quillby", "Ada Quillby"]
 
 

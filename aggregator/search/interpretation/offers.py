@@ -6,7 +6,6 @@ The answers change with the news, so nothing that is stored may use them.
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from datetime import UTC, datetime
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
@@ -14,11 +13,10 @@ from aggregator.index.query.nodes import wanted_values
 from aggregator.index.query.unknown_names import describe_unknown_name
 from aggregator.model import Person
 from aggregator.people import Gazetteer
-from aggregator.people.facts import is_listed
 from aggregator.people.matching.name_tables import get_spellings
 from aggregator.people.spelling.fold import key
 from aggregator.search.names.lookup import NEAREST
-from aggregator.search.names.namesakes import MAX_OTHERS, count_stories, list_people
+from aggregator.search.names.namesakes import MAX_OTHERS, count_stories, keep_offered, list_people
 from aggregator.search.results import SearchResult
 
 MIN_START_CHARS = 3  # fewer letters begin the names of thousands
@@ -77,7 +75,7 @@ def _describe_namesakes(ids: Iterable[str], gazetteer: Gazetteer, index: Index) 
     wanted = {id for person, others in namesake_ids.items() if others for id in (person.id, *others)}
     counts = count_stories(wanted, gazetteer, index)
     for person, others in namesake_ids.items():
-        covered = _keep_offered((id for id in counts if id in others), gazetteer)
+        covered = keep_offered((id for id in counts if id in others), gazetteer)
         if covered and person.id not in counts:
             yield (
                 f"No story is tagged with {list_people([person])}. "
@@ -99,10 +97,4 @@ def _has_start(person: Person, text: str) -> bool:
 
 
 def _rank_covered(ids: set[str], gazetteer: Gazetteer, index: Index) -> list[Person]:
-    return _keep_offered(count_stories(ids, gazetteer, index), gazetteer)
-
-
-def _keep_offered(ids: Iterable[str], gazetteer: Gazetteer) -> list[Person]:
-    """Return the people with these ids, without minors and private people."""
-    today = datetime.now(UTC).date()
-    return [gazetteer.person(id) for id in ids if is_listed(gazetteer, id, today)]
+    return keep_offered(count_stories(ids, gazetteer, index), gazetteer)

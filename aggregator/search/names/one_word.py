@@ -48,8 +48,9 @@ def interpret_word(name: str, gazetteer: Gazetteer, index: Index) -> WordMeaning
     if _has_clear_leader(namesakes):
         leader = namesakes.ranking[0]
         return WordMeaning(gazetteer.ids(leader.id), namesakes.describe_choice([leader]), guess=leader.id)
-    choices = list_people(namesakes.ranking[:MAX_CHOICES])
-    return WordMeaning((), f"{namesakes.word!r} can mean several people. Use a full name or an id: {choices}.")
+    refusal = f"{namesakes.word!r} can mean several people. Use a full name or an id"
+    choices = list_people(namesakes.offered[:MAX_CHOICES])
+    return WordMeaning((), f"{refusal}: {choices}." if choices else f"{refusal}.")
 
 
 def interpret_pair(text: str, gazetteer: Gazetteer, index: Index) -> PairMeaning | None:

@@ -1,5 +1,6 @@
 """What a search page says about its words is true of its results, and its links keep what was chosen."""
 
+import re
 from datetime import timedelta
 from io import BytesIO
 from urllib.parse import parse_qs, unquote_plus, urlencode, urlsplit
@@ -88,7 +89,7 @@ def test_a_first_name_or_a_surname_gets_no_heading_but_links_to_its_people(clien
     page = get_page(client, f"/search?q={words}")
     assert read_count(page).split()[0] == str(stories)
     assert not page.cssselect("h1 a, .follow, a[href^='/report?celebrity']")
-    before, _, linked = read_notes(page).partition("People of that name in these stories: ")
+    before, linked = re.split("People of that name(?: in these stories)?: ", read_notes(page))
     assert linked == f"{names}."
     assert not any(name in before for name in NAMES.values())
 

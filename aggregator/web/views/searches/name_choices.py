@@ -59,4 +59,4 @@ def _list_meant_people(context: AppContext, word: str) -> Sequence[tuple[str, st
     meaning = context.interpret_word(word)
     if meaning is None or meaning.ids:
         return ()
-    return disambiguate_names(context, rank_namesakes(word, context.gazetteer, context.index).ranking[:MAX_CHOICES])
+    return disambiguate_names(context, rank_namesakes(word, context.gazetteer, context.index).offered[:MAX_CHOICES])
