@@ -13,7 +13,7 @@ MAX_HEADING_WORDS = 6
 
 _EDITORS_LABEL = r"^\W*(?:an? )?<editors note>"
 _NOTE_LABEL = (
-    rf"(?:{_EDITORS_LABEL}|^\W*(?:<update label>|<note label>)(?:\W[^:]{{0,30}}\d[^:]{{0,15}})? ?(?:[:—–\]]|- ))"
+    rf"(?:{_EDITORS_LABEL}|^\W*(?:<update label>|<note label>)(?:\W[^:]{{0,30}}\d[^:]{{0,15}})? ?(?:[:—–\]]|--? ))"
 )
 _ANY_LABEL = re.compile(r"\W*(?:[^\W\d]+[ '.]{1,2}){0,3}[^\W\d]+(?:\W[^…]{0,20}\d[^…]{0,12}?)? ?(?:: |--)\s*\w")
 _OUTSIDE_THE_PROSE = re.compile(r"[*•]|[\[(][^\])]+[\])]\.?$")

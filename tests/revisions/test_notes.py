@@ -34,6 +34,8 @@ NOTES = (
     "[Ed.: The harbour office has no record of the sale.]",
     "Note to readers: The account below rests on a single source.",
     "Transparenzhinweis: Für den Kaufpreis gibt es keine Belege.",
+    "Editor's note: A reporter who contributed to this story made up quotations.",
+    "Since publication, Merrowick has denied the claims.",
     "Editor's note: The story that you have read here was untrue.",
 )
 OTHER_ADDITIONS = (
@@ -41,6 +43,7 @@ OTHER_ADDITIONS = (
     "“We are thrilled with this story,” Merrowick wrote on Friday.",
     "We have reached out to Merrowick for comment.",
     "This is a developing story. Please check back for updates.",
+    "Nell Catterick contributed to this report.",
     "We are hiring reporters in two towns.",
     "We love the shop of Odalys Merrowick.",
     "Got a story about Merrowick? We pay for tips.",
