@@ -21,6 +21,10 @@ _PROBLEM_SCHEMA = {
     "required": ["status", "title", "detail"],
     "properties": {"status": {"type": "integer"}, "title": {"type": "string"}, "detail": {"type": "string"}},
 }
+_HEAD_TOO_LARGE = {  # the server refuses such a request before the application sees it
+    "description": "The URL and the headers are too long.",
+    "content": {"text/plain": {"schema": {"type": "string"}}},
+}
 
 FILE = Path(__file__).parent / "examples.json"  # written from the demo's stories by `python -m tests.web.examples`
 EXAMPLES: dict[str, Any] = json.loads(FILE.read_text(encoding="utf-8"))
@@ -36,4 +40,5 @@ def error_responses(*errors: int) -> dict[int | str, dict[str, Any]]:
     """The errors that any endpoint can return, and these."""
     content = {"application/problem+json": {"schema": _PROBLEM_SCHEMA}}
     statuses = sorted({400, 422, 429, 503, *errors})
-    return {status: {"description": _ERROR_DESCRIPTIONS[status], "content": content} for status in statuses}
+    problems = {status: {"description": _ERROR_DESCRIPTIONS[status], "content": content} for status in statuses}
+    return {**problems, 431: _HEAD_TOO_LARGE}
