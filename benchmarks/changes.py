@@ -5,6 +5,7 @@ their default settings in temporary projects. Only their commands are used, beca
 """
 
 import argparse
+import compileall
 import json
 import os
 import shutil
@@ -152,6 +153,16 @@ def extract_revision(revision: str, folder: Path) -> None:
         raise BadInput(f"the revision {revision!r} cannot be read ({reason}); name a commit, such as HEAD")
     folder.mkdir()
     subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+
+
+def prepare_version(revision: str | None, folder: Path) -> Version:
+    """Return a revision, or else the working tree, with its modules compiled."""
+    folder.mkdir()
+    code = folder / "code" if revision else ROOT
+    if revision:
+        extract_revision(revision, code)
+    compileall.compile_dir(code / "aggregator", quiet=1)
+    return Version(revision or "the working tree", code, folder)
 
 
 def find_people_file(path: Path) -> Path:

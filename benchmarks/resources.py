@@ -2,6 +2,7 @@
 
 import os
 import re
+import resource
 import subprocess
 import threading
 import time
@@ -40,6 +41,12 @@ def read_own_peak_bytes() -> int:
     """Return the most memory that this process has had. `ru_maxrss` would begin at that of its parent."""
     (peak_kib,) = re.findall(r"VmHWM:\s*(\d+)", Path("/proc/self/status").read_text())
     return 1024 * int(peak_kib)
+
+
+def children_cpu_s() -> float:
+    """Return the CPU time of all commands that have ended."""
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
 def measure_command(

@@ -2,16 +2,15 @@
 
 Each figure is the newer version's divided by the older one's, as the median and range of pairs. The parts are:
 
-    searches    the CPU time of a search page with an empty cache: for much-covered names, and after a death
     readers     the searches a second that eight readers get from a server; only the newer one has --workers
     crawl       the CPU time of a first crawl of `todays-pages`
     people      the CPU time of `people add` together with the next command
 
 It has no floors, because its figures depend on the revision. The part `readers` needs an idle machine.
+`benchmarks.interfaces` compares single requests and commands.
 """
 
 import argparse
-import compileall
 import sys
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
@@ -20,18 +19,18 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from aggregator.errors import AggregatorError
-from benchmarks.changes import ROOT, Version, extract_revision
+from benchmarks.changes import Version, prepare_version
 from benchmarks.crawl_setup import CrawlSetup
 from benchmarks.labelled import locate
 from benchmarks.outlets import OutletServer
 from benchmarks.release_speed import searches
-from benchmarks.resources import measure_command
+from benchmarks.resources import children_cpu_s, measure_command
 from benchmarks.results import Results, format_spread
 from benchmarks.scrapinghub import read_any_pages
 from tests.elasticsearch_server.session import server
 from tests.support.backends import temporary_server_index
 
-PARTS = ("searches", "readers", "crawl", "people")
+PARTS = ("readers", "crawl", "people")
 
 
 def compare(name: str, measures: Sequence[Callable[[], float]], pairs: int) -> None:
@@ -45,14 +44,6 @@ def compare(name: str, measures: Sequence[Callable[[], float]], pairs: int) -> N
         sides.reverse()
     ratios = [after / before for before, after in zip(old, new, strict=True)]
     print(f"{name}: {format_spread(old)} and {format_spread(new)}; ratio {format_spread(ratios)}", flush=True)
-
-
-def compare_searches(versions: Sequence[Version], pairs: int) -> None:
-    """Compare the CPU time of the search pages."""
-    with ExitStack() as stack:
-        timers = [stack.enter_context(searches.open_timer(version)) for version in versions]
-        for kind in ("name", "death"):
-            compare(f"CPU ms of a search, {kind}", [partial(timer, kind) for timer in timers], pairs)
 
 
 def compare_readers(versions: Sequence[Version], pairs: int, workers: int) -> None:
@@ -90,22 +81,12 @@ def compare_people(versions: Sequence[Version], pairs: int) -> None:
             fresh = Version(version.name, version.code, Path(folder))
             fresh.create_project(None)
             fresh.run("people", "find", "Adele")  # it writes the cache of the shipped people
-            started_s = searches.children_cpu_s()
+            started_s = children_cpu_s()
             fresh.run("people", "add", "Odessa Quill")
             fresh.run("people", "find", "Odessa Quill")
-            return searches.children_cpu_s() - started_s
+            return children_cpu_s() - started_s
 
     compare("CPU s of adding a person", [partial(add_and_find, version) for version in versions], pairs)
-
-
-def prepare_version(revision: str | None, folder: Path) -> Version:
-    """Return a revision, or else the working tree, with its modules compiled."""
-    folder.mkdir()
-    code = folder / "code" if revision else ROOT
-    if revision:
-        extract_revision(revision, code)
-    compileall.compile_dir(code / "aggregator", quiet=1)
-    return Version(revision or "the working tree", code, folder)
 
 
 def run(options: argparse.Namespace, stack: ExitStack) -> None:
@@ -113,14 +94,11 @@ def run(options: argparse.Namespace, stack: ExitStack) -> None:
     parts = options.part or PARTS
     folder = Path(stack.enter_context(TemporaryDirectory()))
     versions = [prepare_version(options.revision, folder / "old"), prepare_version(options.new, folder / "new")]
-    if {"searches", "readers"} & set(parts):
+    if "readers" in parts:
         server_url = stack.enter_context(server(lasting=True)) if options.elasticsearch else ""
         for version in versions:
             index = stack.enter_context(temporary_server_index(server_url)) if server_url else ""
             searches.load_news(version, index)
-    if "searches" in parts:
-        compare_searches(versions, options.pairs)
-    if "readers" in parts:
         compare_readers(versions, options.pairs, options.workers)
     if "crawl" in parts:
         compare_crawls(versions, options.pairs, folder)

@@ -1,18 +1,15 @@
-"""Loads the real news of `newsroom` into a version's project, and measures its search pages."""
+"""Loads the real news of `newsroom` into a version's project, and measures how many searches its server answers."""
 
 import gzip
 import json
-import resource
 import subprocess
 import sys
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import partial
-from pathlib import Path
 from urllib.parse import quote
 
 import psutil
@@ -25,7 +22,6 @@ from tests.support.ports import find_free_ports
 READERS = 8
 TIMED_SEARCHES = 64
 WARM_UP_SEARCHES = 32
-MUCH_COVERED = 8  # people
 IDLE_CHECK_S = 0.5
 MAX_IDLE_PERCENT = 5
 
@@ -50,30 +46,11 @@ def load_news(version: Version, index: str) -> None:
     version.run("job", "retag")  # a server would otherwise run it while it is timed
 
 
-def list_searches(version: Version, topic: str = "") -> list[str]:
-    """Return the paths of the search pages for people, the most covered first. topic: only count its stories."""
+def list_searches(version: Version) -> list[str]:
+    """Return the paths of the search pages for people, the most covered first."""
     stories = map(json.loads, filter(None, version.run("export", "--format", "jsonl").split("\n")))
-    chosen = (story for story in stories if not topic or topic in story["happenings"])
-    counts = Counter(person["name"] for story in chosen for person in story["people"])
+    counts = Counter(person["name"] for story in stories for person in story["people"])
     return [f"/search?q={quote(name)}" for name in sorted(counts, key=lambda name: (-counts[name], name))]
-
-
-@contextmanager
-def open_timer(version: Version) -> Iterator[Callable[[str], float]]:
-    """Yield a function that returns the mean CPU ms for a kind of search, which is "name" or "death"."""
-    dead = list_searches(version, "death")[:1]
-    paths = {"death": dead * MUCH_COVERED, "name": [path for path in list_searches(version) if path not in dead]}
-    script = Path(__file__).with_name("timed_app.py")
-    with version.start(str(script), stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
-
-        def measure(kind: str) -> float:
-            assert process.stdout
-            print(*paths[kind][:MUCH_COVERED], file=process.stdin, flush=True)
-            return float(process.stdout.readline() or sys.exit(f"the searches failed in {version.name}"))
-
-        for kind in paths:
-            measure(kind)  # it loads the tables and the templates
-        yield measure
 
 
 def measure_readers(version: Version, *options: str) -> float:
@@ -104,9 +81,3 @@ def _wait_until_idle(pid: int) -> None:
     processes = [server, *server.children()]
     while sum(process.cpu_percent(IDLE_CHECK_S) for process in processes) > MAX_IDLE_PERCENT:
         pass
-
-
-def children_cpu_s() -> float:
-    """Return the CPU time of all commands that have ended."""
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return usage.ru_utime + usage.ru_stime
