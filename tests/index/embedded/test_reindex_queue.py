@@ -15,6 +15,8 @@ from aggregator.index.embedded import EmbeddedIndex, indexer, reindex_reader
 from aggregator.index.embedded.indexer import FulltextIndexer
 from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.query.nodes import And, Between, Constant, Everything, Exact, Node, Not, Or, Phrase, Words
+from aggregator.index.query.states import replaced_date_term
+from aggregator.model import Correction
 from aggregator.web.app import create_app
 from aggregator.web.context import AppContext
 from tests.support.stories import day, make_person, make_story
@@ -88,6 +90,11 @@ def test_filter_queries_return_the_same_stories_before_and_after_the_rebuild(
     EmbeddedMaintenance(tmp_path).rebuild_fulltext(lambda message: None)
     assert {repr(query): [story.id for story in lagging_index.scan(query)] for query in FILTER_QUERIES} == from_database
     assert lagging_index.search(Search(Words("zora"), limit=0)).total == STORY_COUNT
+
+
+def test_a_story_is_found_by_the_date_that_an_editor_has_replaced(lagging_index: EmbeddedIndex) -> None:
+    lagging_index.correct(["s7", "s9"], lambda _: [Correction("1", "published", "2019-03-04")])
+    assert [story.id for story in lagging_index.scan(Exact("is", replaced_date_term(day(7))))] == ["s7"]
 
 
 def test_a_new_story_is_searchable_before_the_backfill_ends(lagging_index: EmbeddedIndex) -> None:
