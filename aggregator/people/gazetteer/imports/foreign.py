@@ -151,8 +151,9 @@ def _cell_text(value: object) -> str:
 
 def _parse_person(number: int, row: TableRow) -> Row:
     person, name = row.text("person"), row.text("name")
-    if not (name or person):  # beside a name, the client may be a company
-        name = row.text("client")
+    has_name = any(map(str.isalpha, name))  # a column "Stars" may hold ratings
+    if not (has_name or person):  # beside a name, the client may be a company
+        name = row.text("client") or name
     if _has_several_people(row, name):
         return InvalidRow(number, f"has several names: {name[:80]!r}; give each person a row", row.line)
     item = _WIKIDATA_ITEM.fullmatch(person or row.text("qid"))
