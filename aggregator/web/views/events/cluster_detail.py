@@ -7,6 +7,7 @@ from functools import partial
 
 from aggregator.index import Hit
 from aggregator.model import Story
+from aggregator.search.ranking.caveats import Caveat
 from aggregator.search.ranking.summary import choose_summary
 from aggregator.search.sites import add_publishers
 from aggregator.search.sourcing import Coverage, TimelineEntry, analyse_coverage
@@ -23,7 +24,7 @@ from aggregator.web.views.events.clusters import (
     hash_stories,
 )
 from aggregator.web.views.lines import shown_time
-from aggregator.web.views.quotations import QuotedEvidence, quote_citation
+from aggregator.web.views.quotations import QuotedEvidence, quote_citation, quote_notes
 from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import serialize_hit
 from aggregator.web.views.story_loading import ResourceNotFound
@@ -84,6 +85,11 @@ def load_cluster_detail(context: AppContext, key: str) -> ClusterDetail:
         if detail := context.cache.get_or_set(("detail", id), CLUSTER_TTL_S, partial(_build_detail, context, id)):
             return detail
     raise ResourceNotFound(f"There is no event {key!r}; its stories may have been taken down")
+
+
+def load_outlet_notes(context: AppContext, id: str) -> dict[str, list[Caveat]]:
+    """Return the corrections and notes of an event's stories, by story id."""
+    return context.cache.get_or_set(("notes", id), CLUSTER_TTL_S, lambda: quote_notes(cluster_stories(context, id)))
 
 
 def timeline_rows(detail: ClusterDetail) -> tuple[TimelineRow, ...]:
