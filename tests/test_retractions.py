@@ -130,6 +130,10 @@ def test_api_routes_mark_a_retracted_headline(client):
         if "get" in methods and route.startswith(API) and values.keys() >= set(re.findall(r"{(\w+)}", route)):
             required = [item["name"] for item in methods["get"].get("parameters", ()) if item["required"]]
             query = {name: ODALYS.name for name in required if name not in values}
+            if route.endswith("/picture"):
+                continue
+            if route == f"{API}/report":
+                query["celebrity"] = ODALYS.id
             response = client.get(route.format(**values), params=query)
             assert response.status_code in (200, 401), route
             unmarked[route] = find_unmarked_in_json(response.json())

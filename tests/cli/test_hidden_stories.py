@@ -104,6 +104,8 @@ def read_api(index: Index) -> Outputs:
         if "get" in methods and route.startswith(API) and values.keys() >= set(re.findall(r"{(\w+)}", route)):
             required = [item["name"] for item in methods["get"].get("parameters", ()) if item["required"]]
             query = {name: ODALYS.name for name in required if name not in values}
+            if route == f"{API}/report":
+                query["celebrity"] = ODALYS.id
             response = client.get(route.format(**values), params=query)
             assert response.status_code in (200, 401, 404), route
             yield route, response.text

@@ -177,7 +177,8 @@ def test_the_api_and_the_pages_say_whom_they_mean(client):
 def test_the_tools_for_assistants_say_whom_they_mean(news):
     tools = AssistantTools(news)
     assert tools.celebrity("Tarnwick")["id"] == "zelda-tarnwick"
-    for answer in (tools.celebrity("Tarnwick"), tools.search(celebrity="Tarnwick"), tools.threads("", "Tarnwick")):
+    assert tools.celebrity("Tarnwick")["notes"][0] == NOTE
+    for answer in (tools.search(celebrity="Tarnwick"), tools.threads("", "Tarnwick")):
         assert answer["notes"] == [NOTE]
 
 

@@ -15,7 +15,7 @@ from tests.support.web import get_json
 Schema = Mapping[str, Any]
 LIMIT_KEYWORDS = {"string": "maxLength", "array": "maxItems", "integer": "maximum"}
 HIGHEST_LIMIT = MAX_QUERY_CHARS
-CHECKED_BY_THEIR_PARSERS = {"/api/v1/watchlists body.to[]", "/api/v1/digests/{day} day"}
+CHECKED_BY_THEIR_PARSERS = {"/api/v1/watchlists body.to[]", "/api/v1/digests/{day} day", "/api/v1/front day"}
 
 
 def find_unlimited(name: str, schema: Schema, components: Mapping[str, Schema]) -> Iterator[str]:

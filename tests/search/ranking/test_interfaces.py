@@ -36,13 +36,16 @@ def test_the_api_sorts_by_heat_by_default_and_by_weight_on_request(index: Index,
     assert [event["id"] for event in events] == ids
 
 
-def test_the_events_of_a_celebrity_lack_withdrawn_ones(store) -> None:
+@pytest.mark.parametrize("mentions", [False, True])
+def test_the_events_of_a_celebrity_lack_withdrawn_ones(store, mentions: bool) -> None:
     people = (make_person("odalys-merrowick"),)
     index = store(
-        make_tagged_story("song", "A new song is out", LATER, people=people),
-        make_tagged_story("yacht", "A yacht is sold", LATER, people=people, removed=REMOVED),
+        make_tagged_story("song", "Odalys Merrowick has a new song", LATER, people=people),
+        make_tagged_story("yacht", "Odalys Merrowick sells a yacht", LATER, people=people, removed=REMOVED),
     )
-    events = make_client(make_app(index)).get("/api/v1/celebrities/odalys-merrowick/clusters").json()
+    events = (
+        make_client(make_app(index)).get(f"/api/v1/celebrities/odalys-merrowick/clusters?mentions={mentions}").json()
+    )
     assert [event["id"] for event in events] == ["song"]
 
 

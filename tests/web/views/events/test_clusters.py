@@ -72,10 +72,10 @@ def test_only_the_latest_changes_are_listed(index: Index) -> None:
 
 def test_clusters_are_listed_for_a_celebrity(wedding_client: TestClient) -> None:
     path = "/celebrities/odalys-merrowick/clusters"
-    assert [cluster["id"] for cluster in get_json(wedding_client, path)] == [FIRST.id, UNRELATED.id]
-    assert [cluster["id"] for cluster in get_json(wedding_client, path, limit=1)] == [FIRST.id]
-    assert get_json(wedding_client, path, until="2026-11-19") == []
-    assert get_json(wedding_client, "/celebrities/tavian-brightwater/clusters") == []
+    assert [cluster["id"] for cluster in get_json(wedding_client, path, mentions=True)] == [FIRST.id, UNRELATED.id]
+    assert [cluster["id"] for cluster in get_json(wedding_client, path, limit=1, mentions=True)] == [FIRST.id]
+    assert get_json(wedding_client, path, until="2026-11-19", mentions=True) == []
+    assert get_json(wedding_client, "/celebrities/tavian-brightwater/clusters", mentions=True) == []
 
 
 def test_the_id_of_a_story_resolves_to_its_cluster(wedding_client: TestClient) -> None:
