@@ -4,7 +4,9 @@ from typing import Any
 
 import pytest
 
+from aggregator.channels import parse_channel
 from aggregator.config import Config
+from aggregator.digest.sending.log import DigestLog
 from aggregator.operations.jobs import maintenance
 from tests.support.durations import DAY, HOUR
 from tests.support.forms import DRAFT_PATH, FormUser, get_notices, list_lead_outlets, parse_last_mail
@@ -82,3 +84,17 @@ def test_a_test_is_sent_once_for_each_time_that_the_draft_is_shown(user: FormUse
     assert len(mailbox.mails) == 1
     user.press(page, "Send a test")
     assert len(mailbox.mails) == 2
+
+
+def test_a_digest_that_another_process_is_sending_is_not_called_sent(
+    user: FormUser, mailbox: Mailbox, settings: dict[str, Any]
+) -> None:
+    miss_a_day(user, settings, 1)
+    draft = user.open(YESTERDAY)
+    (recipient,) = Config.load().model_copy(update=settings).digest_to
+    log = DigestLog(user.index, "digest", parse_channel(recipient).text)
+    log.record_start(NOON.date() - DAY, "first", NOON + 12 * HOUR, resend=False, ignore_backoff=True)
+    response = user.client.post(f"{YESTERDAY}/send", data=dict(draft.get_element_by_id("draft").form_values()))
+    assert "may still be on its way" in response.text
+    assert "another process may still be sending it" in response.text
+    assert len(mailbox.mails) == 1
