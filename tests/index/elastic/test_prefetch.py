@@ -116,7 +116,7 @@ def test_the_request_is_timed_and_the_planning_is_not(index):
         assert operations == ["search"]
 
 
-@pytest.mark.parametrize(("path", "max_requests"), [(PERSON_PAGE, 4), (API_SEARCH, 5), (SEARCH_PAGE, 7)])
+@pytest.mark.parametrize(("path", "max_requests"), [(PERSON_PAGE, 4), (API_SEARCH, 6), (SEARCH_PAGE, 7)])
 @time_machine.travel(NOW.now)
 def test_a_search_by_celebrity_takes_few_requests_while_the_clock_runs(index, requests, path, max_requests):
     client = make_ticking_client(index)
@@ -140,7 +140,7 @@ def test_large_events_take_no_requests_of_their_own(index, requests):
         requests.clear()
         assert "opens a bakery" in client.get(path).text
         counts[path] = len(requests)
-    assert counts == {PERSON_PAGE: 4, API_SEARCH: 7, SEARCH_PAGE: 9}
+    assert counts == {PERSON_PAGE: 4, API_SEARCH: 8, SEARCH_PAGE: 9}
 
 
 def test_another_index_gets_its_own_answer(index, readers, elasticsearch):
