@@ -40,5 +40,7 @@ def error_responses(*errors: int) -> dict[int | str, dict[str, Any]]:
     """The errors that any endpoint can return, and these."""
     content = {"application/problem+json": {"schema": _PROBLEM_SCHEMA}}
     statuses = sorted({400, 422, 429, 503, *errors})
-    problems = {status: {"description": _ERROR_DESCRIPTIONS[status], "content": content} for status in statuses}
+    problems: dict[int | str, dict[str, Any]] = {
+        status: {"description": _ERROR_DESCRIPTIONS[status], "content": content} for status in statuses
+    }
     return {**problems, 431: _HEAD_TOO_LARGE}
