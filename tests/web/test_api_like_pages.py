@@ -184,8 +184,19 @@ def test_a_report_has_no_timeline_of_a_minor(client):
     assert (child["chronology"], child["totals"]["stories"]) == (None, 1)
 
 
-def test_a_report_on_a_group_does_not_list_a_minor(client):
-    assert [section["name"] for section in get_json(client, "/report", celebrity="harbour-family")["people"]] == [HER]
+@pytest.mark.parametrize(
+    "subject", [{"q": f"about:{CHILD_ID}"}, {"q": CHILD}, {"celebrity": HER_ID, "q": f"about:{CHILD_ID}"}]
+)
+def test_a_query_gives_no_timeline_of_a_minor(client, subject):
+    (section,) = get_json(client, "/report", since="2026-01-01", **subject)["people"]
+    assert (section["chronology"], section["totals"]["stories"]) == (None, 1)
+
+
+@pytest.mark.parametrize("subject", [{"celebrity": "harbour-family"}, {"q": "Harbour Family"}])
+def test_a_report_on_a_group_does_not_list_a_minor(client, subject):
+    (section,) = get_json(client, "/report", since="2026-01-01", **subject)["people"]
+    assert section["name"] == HER
+    assert section["chronology"]
 
 
 def test_a_report_needs_a_subject(client):

@@ -53,8 +53,11 @@ def load_report(
     index, parser = context.index, public_parser(context)
     query, period = take_typed_period(params.q.strip(), dates, parser.lookup, clock)
     condition = parser.parse(query).node if query else EVERYTHING
+    searched_ids = list(people_in_query(condition))
     if query and not people:
-        people = [search_subject(query, condition, list(people_in_query(condition)), context.gazetteer)]
+        subject = search_subject(query, condition, searched_ids, context.gazetteer)
+        people = [_without_private_members(context, subject)]
+        searched_ids = searched_ids if subject.kind == "search" else []
         query, condition = "", EVERYTHING
     if not people:
         raise BadInput("a report needs a subject; give a name as `celebrity`, or a query as `q`")
@@ -69,7 +72,8 @@ def load_report(
         site_name=context.site_name,
         with_stories=with_stories,
     )
-    report = replace(report, people=tuple(_without_private_timeline(context, section) for section in report.people))
+    sections = tuple(_without_private_timeline(context, section, searched_ids) for section in report.people)
+    report = replace(report, people=sections)
     return replace(report, query=query, condition=describe_query(index, parser, query, clock)) if query else report
 
 
@@ -91,9 +95,13 @@ def _without_private_members(context: AppContext, subject: ReportSubject) -> Rep
     return replace(subject, people=listed) if listed else replace(subject, is_whole=True)
 
 
-def _without_private_timeline(context: AppContext, section: PersonCoverage) -> PersonCoverage:
-    """Remove the timeline of a minor or a private person, which their own page doesn't offer either."""
-    return replace(section, chronology=None) if section.has_tag and not context.is_listed(section.id) else section
+def _without_private_timeline(context: AppContext, section: PersonCoverage, searched_ids: list[str]) -> PersonCoverage:
+    """Remove the timeline of a minor or a private person, which their own page doesn't offer either.
+
+    searched_ids: the people whom the report's query looks for.
+    """
+    ids = [section.id, *searched_ids] if section.has_tag else searched_ids
+    return section if all(map(context.is_listed, ids)) else replace(section, chronology=None)
 
 
 def _find_subjects(values: Sequence[str], context: AppContext) -> list[ReportSubject]:
