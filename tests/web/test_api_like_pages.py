@@ -222,6 +222,14 @@ def test_the_url_of_a_picture_has_the_public_address_and_serves_it(news_index):
     get_json(client, f"/stories/{story_id(FERRY)}/picture", 404)
 
 
+@pytest.mark.parametrize("headers", [{}, {"Authorization": "Bearer key"}])
+def test_a_picture_is_cached_no_longer_than_its_story(client, headers):
+    path = f"{API}/stories/{story_id(FERRY, 1)}"
+    with patch.object(client.app.state.pictures, "get", AsyncMock(return_value=b"\x89PNG\r\n\x1a\n")):
+        picture = client.get(f"{path}/picture", headers=headers)
+    assert picture.headers["Cache-Control"] == client.get(path, headers=headers).headers["Cache-Control"]
+
+
 def test_a_download_does_not_claim_that_there_are_no_caveats(client):
     assert "caveats" not in json.loads(client.get("/search.jsonl?q=ferry").text.splitlines()[0])
 
