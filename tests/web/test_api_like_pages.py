@@ -156,7 +156,8 @@ def test_an_empty_list_says_that_there_are_mentions(client):
     events = client.get(f"{API}/celebrities/{GUEST_ID}/clusters")
     assert (stories["stories"], stories["total"], events.json()) == ([], 0, [])
     assert "`mentions` to true for 1 story" in stories["notes"][0]
-    assert json.loads(events.headers["Search-Notes"]) == stories["notes"]
+    (note,) = json.loads(events.headers["Search-Notes"])
+    assert note == stories["notes"][0].replace("headline", "headline of this period")
 
 
 def test_an_empty_list_without_mentions_has_no_note(client):
