@@ -25,9 +25,8 @@ FIELD_NAMES: Mapping[str, tuple[str, ...]] = {  # our field → its names in oth
         "summary",
         "texto",
         "contenido",
-        "snippet",
-        "excerpt",
     ),
+    "snippet": ("snippet", "excerpt"),
     "published": (
         "published",
         "date_gmt",  # WordPress, whose `date` is local time

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.model import Story
-from aggregator.operations.importing.records import ExportedState, mark_borrowed_section
+from aggregator.operations.importing.records import NO_BODY, ExportedState, RawBody, mark_borrowed_section
 from aggregator.pipeline.workers.pool import ReaderPool
 
 RECORDS_WITHOUT_WORKERS = 200  # starting the workers costs as much as analysing a hundred stories
@@ -29,7 +29,7 @@ class ParsedRecord:
     story: Story
     state: ExportedState | None
     analysed: Story | None = None
-    raw_body: str = ""
+    raw_body: RawBody = NO_BODY
 
     def for_analysis(self) -> Story:
         """Return the story as READ_STAGES get it."""

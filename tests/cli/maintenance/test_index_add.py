@@ -122,3 +122,14 @@ def test_the_language_is_detected_only_if_it_is_clear(text: str, language: str |
 def test_a_snippet_is_the_text_if_there_is_no_other(run: CliRunner, data_dir: Path, text: str, body: str) -> None:
     assert run("index", "add", "-", stdin=text.encode()).returncode == 0
     assert run("export").json["body"] == body
+
+
+@pytest.mark.parametrize("text", ["", "The ferry left at dawn, and it was full of singers. " * 20])
+def test_a_snippet_replaces_no_text_and_is_no_edit(run: CliRunner, data_dir: Path, text: str) -> None:
+    snippet = "and it was full of singers. The ferry left"
+    for column, value in (("Text", text), ("Snippet", snippet)):
+        table = f'Title,URL,{column}\nA ferry sails,https://quay.example/ferry,"{value}"\n'
+        (data_dir / "table.csv").write_text(table, encoding="utf-8")
+        assert run("index", "add", str(data_dir / "table.csv")).stdout == "1 story added\n"
+    story = run("export").json
+    assert (story["body"], story["revision"], story["marks"]) == (text.strip() or snippet, 1, [])
