@@ -7,8 +7,9 @@ import sys
 import time
 from collections.abc import Callable
 from functools import partial
-from hashlib import sha256
+from io import BytesIO
 from typing import Any
+from zipfile import ZipFile
 
 from fastapi.routing import iter_route_contexts
 from fastapi.testclient import TestClient
@@ -71,12 +72,12 @@ def _list_keyed_routes(description: dict[str, Any]) -> set[tuple[str, str]]:
 
 
 def _send(client: TestClient, request: dict[str, Any], headers: dict[str, str]) -> tuple[int, str]:
-    """Return the status and the text of the response. A checksum stands for a body that is no text."""
+    """Return the status and the text of the response. That of a workbook is its XML, without the files' times."""
     response = client.request(request["method"], request["target"], json=request["body"], headers=headers)
-    try:
-        return response.status_code, response.content.decode()
-    except UnicodeDecodeError:
-        return response.status_code, sha256(response.content).hexdigest()
+    if not request["route"].endswith(".xlsx") or not response.is_success:
+        return response.status_code, response.text
+    with ZipFile(BytesIO(response.content)) as workbook:
+        return response.status_code, "\n".join(workbook.read(name).decode() for name in workbook.namelist())
 
 
 async def _call_tool(assistant: MCPServer[Any], name: str, arguments: dict[str, Any] | None) -> tuple[int, str]:

@@ -97,6 +97,11 @@ class TimedRequest:
         return f"{self.method} {self.target}".replace(_REPORT, "six people, a month")
 
     @property
+    def changes_people(self) -> bool:
+        """Return whether the next request and the next command have to load the list of people again."""
+        return self.route.endswith("/newcomers/reviews")
+
+    @property
     def is_page(self) -> bool:
         """Return whether it is outside the API, where a visitor may be refused."""
         return self.method == "GET" and not self.route.startswith(API)

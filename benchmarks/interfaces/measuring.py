@@ -21,16 +21,11 @@ Answers = dict[TimedRequest, list[Answer]]  # for each request, the answer of ea
 
 
 def measure_all(clients: Sequence[ProjectClient], rounds: int, only: re.Pattern[str]) -> list[Answers]:
-    """Return the answers of each client. Nothing is written until all reading has been timed.
-
-    only: chooses the requests by their names. The writes depend on each other, so they run if one of them is chosen.
-    """
+    """Return the answers of each client. only: chooses the requests by their names."""
     subjects = find_subjects(clients[0])
     results: list[Answers] = [defaultdict(list) for _ in clients]
-    reads = {client: [read for read in list_reads(client.routes) if only.search(read.name)] for client in clients}
-    writes = {client: list(list_writes(client.routes)) for client in clients}
-    has_writes = any(only.search(write.name) for write in writes[clients[-1]])
-    for requests in (reads, writes) if has_writes else (reads,):
+    for phase in zip(*(_list_phases(client, only) for client in clients), strict=True):
+        requests = dict(zip(clients, phase, strict=True))
         last_ids = dict.fromkeys(clients, "")
         turns = list(zip(clients, results, strict=True))
         for number in range(rounds + 1):
@@ -69,6 +64,22 @@ def find_subjects(client: ProjectClient) -> dict[str, str]:
         "month_ago": str(today - timedelta(days=30)),
         "year": str(today.year),
     }
+
+
+def _list_phases(client: ProjectClient, only: re.Pattern[str]) -> list[list[TimedRequest]]:
+    """Return the reads, the writes, and the changes to the list of people, because each would disturb those before it.
+
+    The writes depend on each other, so all of them run if one is chosen.
+    """
+    reads = [read for read in list_reads(client.routes) if only.search(read.name)]
+    writes = list(list_writes(client.routes))
+    if not any(only.search(write.name) for write in writes):
+        writes = []
+    return [
+        reads,
+        [write for write in writes if not write.changes_people],
+        [write for write in writes if write.changes_people],
+    ]
 
 
 def _prepare_round(clients: Sequence[ProjectClient], subjects: Mapping[str, str], number: int) -> dict[str, str]:

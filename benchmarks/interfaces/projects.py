@@ -2,6 +2,7 @@
 
 import gzip
 import json
+import re
 import shlex
 import shutil
 import subprocess
@@ -27,6 +28,7 @@ from benchmarks.scale.news import YEAR_STORIES, fill_indexes
 
 INVENTED = "invented"
 EMBEDDED_FOLDER = "var/index"
+_CURSOR = re.compile(r'(?:(?<="next":")|(?<=after=))[^"&]+')  # on Elasticsearch, it has a random point in time
 _PROBE = f"""
 import sys
 sys.modules["pytest"] = None  # time_machine would import it, which takes a third of the time of a short command
@@ -136,7 +138,7 @@ class ProjectClient:
         self.routes = [(method, route) for method, route in self._read_line()]
 
     def send(self, request: TimedRequest, values: Mapping[str, str]) -> Answer:
-        """Return the answer, without the project's own folder and index. values: for the words in braces."""
+        """Return the answer, without the project's own folder, index and cursors. values: for the words in braces."""
         if request.method == COMMAND:
             answer = self.project.run_command([_fill(word, values) for word in request.target.split()])
         else:
@@ -147,7 +149,7 @@ class ProjectClient:
             answer = Answer(**self._read_line())
         text = answer.text.replace(str(self.project.version.folder), "FOLDER")
         if self.project.address:
-            text = text.replace(self.project.address, "INDEX")
+            text = _CURSOR.sub("CURSOR", text.replace(self.project.address, "INDEX"))
         return replace(answer, text=text)
 
     def _read_line(self) -> Any:
