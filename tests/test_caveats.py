@@ -192,3 +192,11 @@ def test_a_death_that_was_taken_back_is_no_recent_report(views):
 def test_the_title_of_the_digest_is_the_only_headline_that_still_stands(views):
     page = views.client.get(f"/digests/{YESTERDAY}/download?format=html").text
     assert f"<title>{OTHERS[0]} elopes on a ferry</title>" in page
+
+
+def test_the_stories_by_celebrity_in_the_digest_of_the_api_have_their_caveats(views):
+    sections = views.client.get(f"{API}/digests/{YESTERDAY}").json()["sections"]
+    updates = {section["name"]: str(section["updates"]) for section in sections}
+    for name, (_, later) in SITUATIONS.items():
+        assert later in updates[name]
+    assert NOTICE.text in updates[RETRACTED_NAME]

@@ -36,7 +36,8 @@ HEADLINE_FIELDS = {"headline", "title"}
 OTHER_MODELS_WITH_HEADLINE = {"Suggestion"}  # its field is `text`
 IN_A_DIGEST = "A digest is kept as it went out. Its items have their caveats in `quote`, `updates` and `later`."
 MODELS_WITHOUT_CAVEATS = {
-    **dict.fromkeys(("DigestEntry", "BriefEvent", "Clip", "StoryLink"), IN_A_DIGEST),
+    **dict.fromkeys(("DigestEntry", "BriefEvent", "Clip"), IN_A_DIGEST),
+    "StoryLink": "In `related`, its item has its caveats. In `others` and `first`, it is shown by its outlet alone.",
     **dict.fromkeys(("ItemUpdate", "LaterHeadline", "StoryChange"), "It is itself a caveat, in a digest."),
     **dict.fromkeys(("CoverageReport", "WatchDetail"), "Its title is no headline."),
     **dict.fromkeys(("ReportStory", "ReportReprint"), "Only a workbook has them. The API leaves their lists empty."),

@@ -7,6 +7,7 @@ from functools import partial
 
 from aggregator.digest import Edition
 from aggregator.digest.building.history import has_history
+from aggregator.digest.building.updates import complete_sections
 from aggregator.digest.live import compose_live, compose_top_events
 from aggregator.digest.published import add_followed, keep_listed_names, load_published
 from aggregator.digest.rendering.render import current_lead
@@ -66,6 +67,15 @@ def full_digest(context: AppContext, day: date) -> Edition:
         return published
     build = partial(compose_live, digest_service(context), day)
     return context.cache.get_or_set(("digest", day), DIGEST_TTL_S, build)
+
+
+def load_api_digest(context: AppContext, day: date) -> Edition:
+    """Return the `full_digest` with the caveats of the stories by celebrity, which no page prints. Raises BadInput."""
+
+    def complete() -> Edition:
+        return complete_sections(context.index, full_digest(context, day), context.now().now)
+
+    return context.cache.get_or_set(("api digest", day, context.is_restricted), DIGEST_TTL_S, complete)
 
 
 def events_digest(context: AppContext, day: date, followed: Collection[str] = ()) -> Edition:
