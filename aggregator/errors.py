@@ -70,6 +70,10 @@ class BadInput(AggregatorError):
     """A file, a line or an option that cannot be read."""
 
 
+class AlreadyCorrect(BadInput):
+    """A correction would change nothing."""
+
+
 class SwappedTimes(BadInput):
     """The start of a period is not before its end."""
 

@@ -5,6 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.operations.corrections import corrector
+from aggregator.operations.corrections.digest_files import DigestRewrite
 from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
@@ -46,6 +48,23 @@ def test_a_hidden_story_is_not_exported_until_it_is_shown_again(run: CliRunner) 
     assert "divorce" not in run("export").stdout
     assert "undone: Hid a story" in run("correct", DIVORCE_URL, "--show").stdout
     assert "divorce" in run("export").stdout
+
+
+def test_a_value_that_is_already_right_stops_no_other_correction(run: CliRunner) -> None:
+    run("correct", DIVORCE_URL, "--author", "Ada Lind")
+    assert run("correct", DIVORCE_URL, "--author", "Ada Lind").returncode == 1
+    result = run("correct", DIVORCE_URL, "--author", "Ada Lind", "--hide")
+    assert result.returncode == 0
+    assert "is already" in result.stderr
+    assert "divorce" not in run("export").stdout
+
+
+def test_a_correction_that_misses_a_file_of_a_digest_says_so(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(corrector, "render_digests_again", lambda *_: DigestRewrite(is_complete=False))
+    hidden = run("correct", DIVORCE_URL, "--hide")
+    assert hidden.returncode == 3
+    assert "could not be rewritten" in hidden.stdout
+    assert run("correct", "--undo", hidden.stdout.split()[0]).returncode == 3
 
 
 def test_the_events_of_two_stories_are_merged(run: CliRunner) -> None:
