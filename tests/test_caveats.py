@@ -200,3 +200,16 @@ def test_the_stories_by_celebrity_in_the_digest_of_the_api_have_their_caveats(vi
     for name, (_, later) in SITUATIONS.items():
         assert later in updates[name]
     assert NOTICE.text in updates[RETRACTED_NAME]
+
+
+def test_an_assistant_learns_that_a_later_headline_rests_on_an_unnamed_source(tmp_path):
+    title, address = f"{OTHERS[0]} is engaged to a pilot", f"embedded:{tmp_path}"
+    fields = {"is_history": False, "fetched": NOW.now, "first_seen": NOW.now}
+    later = make_event(TODAY, f"{OTHERS[0]} marries a pilot", event=title, site="late", body=INSIDER, **fields)
+    with closing(open_index(address)) as index:
+        index.load(list(map(label_claim, [*make_event(YESTERDAY, title, **fields), *later])))
+        index.refresh()
+    with aggregator.open(address) as news:
+        (story,) = AssistantTools(news).search("engaged", sort="oldest", limit=1)["stories"]
+    (caveat,) = story["quoted"]["caveats"]
+    assert (caveat["text"], caveat.get("source_label")) == (later[0].title, "Unnamed source")
