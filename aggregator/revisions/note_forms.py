@@ -25,6 +25,14 @@ def is_note(paragraph: str, outlet: str | None) -> bool:
     return speaks_of_article(paragraph, outlet) or has_note_label(paragraph, outlet)
 
 
+def may_be_note(paragraph: str, outlet: str | None) -> bool:
+    """Return whether a paragraph would be a note but for its words of routine or of an offer."""
+    if says(own_words(paragraph), _NOTE_LABEL):
+        return True
+    sentences = own_sentences(paragraph, outlet) if _is_whole(paragraph) else []
+    return any(_is_about_article(sentence) and not says(sentence, "<request>") for sentence in sentences)
+
+
 def speaks_of_article(paragraph: str, outlet: str | None) -> bool:
     """Return whether the outlet speaks of this article or of its own reporting."""
     return any(map(_is_about_article, list_statements(paragraph, outlet)))

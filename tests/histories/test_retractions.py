@@ -75,6 +75,7 @@ def earlier_release():
         patch.setattr("aggregator.pipeline.rechecks.withdrawals.find_withdrawal", lambda *arguments: None)
         patch.setattr("aggregator.pipeline.rechecks.withdrawals.find_note_in_place", lambda *arguments: None)
         patch.setattr("aggregator.revisions.edits.find_added_notes", lambda *arguments: ())
+        patch.setattr("aggregator.revisions.edits.may_add_note", lambda *arguments: False)
         yield
 
 
