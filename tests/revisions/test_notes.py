@@ -36,6 +36,8 @@ NOTES = (
     "Transparenzhinweis: Für den Kaufpreis gibt es keine Belege.",
     "Editor's note: A reporter who contributed to this story made up quotations.",
     "Since publication, Merrowick has denied the claims.",
+    "Publisher's note: The shop belongs to another person of the same name.",
+    "Editor's note: Merrowick disputes this account. Read the full statement here.",
     "Editor's note: The story that you have read here was untrue.",
 )
 OTHER_ADDITIONS = (
