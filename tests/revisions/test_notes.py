@@ -55,6 +55,9 @@ OTHER_ADDITIONS = (
     "Proud: Merrowick cuts a loaf (in May)",
     "Quay Lantern previously reported that she had sold a yacht.",
     "This post has two million likes.",
+    "Our reporting is funded by readers. Please consider a gift today.",
+    "Help us improve our coverage by taking a short survey.",
+    "We cover Odalys Merrowick every day. Never miss a headline.",
 )
 WALLS = (
     "This story is part of Lantern Plus. Plans start at $1 a week, and can be cancelled at any time.",
@@ -63,6 +66,7 @@ WALLS = (
     "Editor's note: This story about Odalys Merrowick is available to subscribers only.",
     "Sorry, we could not load this story about Odalys Merrowick. Please refresh the page.",
     "To our readers: We are moving to a new home. Everything will be back on Monday.",
+    "We noticed an ad blocker. Disable it to see our story about Odalys Merrowick.",
     "Il vous reste 82 % de cet article à lire. La suite est réservée aux membres.",
 )
 
