@@ -41,6 +41,7 @@ def test_the_opening_name_has_died(title: str) -> None:
         "Odalys, whose son Tavian, 30, has died",
         "Odalys, the singer, mourns Tavian, dead at 80",
         "Odalys, singer, says her father, 80, has died",
+        "Odalys, 60, attends funeral of Bob Smith, killed in crash",
     ],
 )
 def test_somebody_else_has_died(title: str) -> None:
