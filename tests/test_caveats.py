@@ -1,6 +1,7 @@
 """No view shows a headline without its label, its denial or what took it back. A new view is one line of VIEWS."""
 
 from contextlib import closing
+from dataclasses import replace
 from io import BytesIO
 
 import pytest
@@ -200,6 +201,15 @@ def test_the_stories_by_celebrity_in_the_digest_of_the_api_have_their_caveats(vi
     for name, (_, later) in SITUATIONS.items():
         assert later in updates[name]
     assert NOTICE.text in updates[RETRACTED_NAME]
+
+
+def test_an_assistant_learns_the_marks_of_an_events_headline(tmp_path):
+    (story,) = make_event(TODAY, f"{OTHERS[0]} buys a ferry", 1)
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        index.load([replace(story, kind="headline")])
+        index.refresh()
+    with aggregator.open(f"embedded:{tmp_path}") as news:
+        assert AssistantTools(news).event(story.id)["marks"] == ["headline"]
 
 
 def test_an_assistant_learns_that_a_later_headline_rests_on_an_unnamed_source(tmp_path):
