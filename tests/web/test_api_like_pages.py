@@ -171,6 +171,15 @@ def test_a_minor_is_not_suggested(client):
     assert CHILD not in [person["name"] for person in get_json(client, "/celebrities/covered", since=TODAY)]
 
 
+@pytest.mark.parametrize(("path", "parameter"), [("/celebrities", "name"), ("/report", "celebrity")])
+def test_a_minor_is_not_offered_for_a_similar_name(client, path, parameter):
+    def is_offered(name):
+        return name in client.get(API + path, params={parameter: f"{name[:-2]} Junior"}).text
+
+    assert is_offered(GUEST)
+    assert not is_offered(CHILD)
+
+
 def test_a_minor_has_no_profile_but_can_be_searched_for(client):
     assert get_json(client, f"/celebrities/{CHILD_ID}/with") == []
     assert get_json(client, f"/celebrities/{CHILD_ID}/terms") == []

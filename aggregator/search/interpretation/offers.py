@@ -13,6 +13,7 @@ from aggregator.index.query.nodes import wanted_values
 from aggregator.index.query.unknown_names import describe_unknown_name
 from aggregator.model import Person
 from aggregator.people import Gazetteer
+from aggregator.people.facts import suggest_names
 from aggregator.people.matching.name_tables import get_spellings
 from aggregator.people.spelling.fold import key
 from aggregator.search.names.lookup import NEAREST
@@ -34,11 +35,11 @@ def complete_name(text: str, gazetteer: Gazetteer, index: Index) -> list[Person]
 
 
 def offer_names(text: str, gazetteer: Gazetteer, index: Index, limit: int) -> tuple[str, ...]:
-    """Like `Gazetteer.nearest`, but begin with `complete_name`, and then with the similar names that have stories.
+    """Like `suggest_names`, but begin with `complete_name`, and then with the similar names that have stories.
 
     That takes at most one request. If the index is unavailable, the names are only the nearest ones.
     """
-    similar = gazetteer.nearest(text, max(limit, SIMILAR_NAMES))
+    similar = suggest_names(gazetteer, text, max(limit, SIMILAR_NAMES))
     ids = _list_ids_by_start(text, gazetteer)
     ids.update(person.id for name in similar for person in gazetteer.find(name))
     covered: list[Person] = []
@@ -55,7 +56,7 @@ def offer_people(result: SearchResult, gazetteer: Callable[[], Gazetteer], index
     unknown_names = dict.fromkeys((*result.interpretation.unknown_names, *wanted_values(result.parsed, "name")))
     new_notes = {}
     for name in list(unknown_names)[:MAX_UNKNOWN_NAMES]:
-        note = describe_unknown_name(name, gazetteer().nearest(name, NEAREST))
+        note = describe_unknown_name(name, suggest_names(gazetteer(), name, NEAREST))
         if note in result.notes:
             new_notes[note] = describe_unknown_name(name, offer_names(name, gazetteer(), index, NEAREST))
     notes = [new_notes.get(note, note) for note in result.notes]
