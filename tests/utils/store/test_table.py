@@ -89,3 +89,43 @@ def test_a_deletion_that_never_succeeds_is_an_error(index, monkeypatch):
     monkeypatch.setattr(index, "delete_entry", lambda *_: False)
     with pytest.raises(IndexUnavailable, match="other processes keep changing it"):
         VISITS.delete(index, "quay")
+
+
+def test_updating_fields_keeps_unknown_ones_and_creates_no_entry(index):
+    index.put_entry("visit", "quay", {"count": 1, "later": True}, None)
+    for key in ("quay", "pier"):
+        VISITS.update_fields(index, key, lambda visit: {"count": visit.count + 1})
+    assert [entry.value for entry in index.list_entries("visit")] == [{"count": 2, "later": True}]
+
+
+def test_an_edit_can_tell_a_missing_record_from_an_empty_one(index):
+    table = EntryTable.of_json("visit")
+    for expected in ({}, {"seen": True}):
+        assert table.update_or_create(index, "quay", lambda old: {} if old is None else {"seen": True}) == expected
+
+
+def test_a_part_of_an_entry_cannot_be_written(index):
+    counts = EntryTable.read_only("visit", lambda stored: stored["count"])
+    VISITS.put(index, "quay", Visit(1))
+    with pytest.raises(TypeError, match="only a part"):
+        counts.put(index, "quay", 2)
+    assert counts.get(index, "quay") == 1
+
+
+def test_a_record_that_has_changed_since_it_was_read_is_left_alone(index):
+    first = VISITS.put_if_unchanged(index, "quay", Visit(1), None)
+    second = VISITS.put_if_unchanged(index, "quay", Visit(2), first)
+    assert VISITS.put_if_unchanged(index, "quay", Visit(3), first) is None
+    assert VISITS.put_if_unchanged(index, "quay", Visit(3), None) is None
+    VISITS.set_fields_if_unchanged(index, first, count=3)
+    assert not VISITS.delete_if_unchanged(index, first)
+    assert VISITS.get_versioned(index, "quay") == second
+    assert second.record == Visit(2)
+
+
+def test_a_damaged_entry_can_be_listed_and_deleted_by_its_version(index):
+    index.put_entry("visit", "quay", {"count": "many"}, None)
+    assert VISITS.list_keys(index) == ["quay"]
+    (damaged,) = VISITS.read_versioned(index)
+    assert VISITS.delete_if_unchanged(index, damaged)
+    assert not VISITS.has(index, "quay")
