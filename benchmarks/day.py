@@ -33,7 +33,7 @@ from aggregator.config import Config
 from aggregator.crawl.schedule.timing.plan import Plan
 from aggregator.index import Index, open_index
 from aggregator.index.query.nodes import Everything
-from aggregator.index.retag_queue import VERSION_ENTRY
+from aggregator.index.retag_queue import TAGGING_VERSION, VERSION_KEY
 from aggregator.model import Story
 from aggregator.utils.urls import canonical
 from aggregator.version import __version__
@@ -248,7 +248,7 @@ def _reset(index: Index) -> None:
     for kind in set(index.entry_kinds()) - {"threads"}:
         for entry in index.list_entries(kind):
             index.delete_entry(kind, entry.key, entry.version)
-    index.put_entry(*VERSION_ENTRY, {"version": __version__}, None)
+    TAGGING_VERSION.add(index, VERSION_KEY, __version__)
 
 
 @contextmanager

@@ -6,13 +6,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from itertools import count
-from typing import Any
+from typing import Any, NotRequired, TypedDict
 
-from aggregator.utils.store.entries import KeyValueStore, update_entry
-from aggregator.utils.store.table import EntryTable
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable, VersionedRecord
 
 log = logging.getLogger(__name__)
-LAST_CORRECTION = ("last_correction", "token")  # the kind and key of an entry that every correction changes
 MAX_TEXT_CHARS = 1000
 _SEQUENCE = count()  # orders the changes that one command makes at the same time
 
@@ -43,6 +42,16 @@ class LoggedChange:
 LOGGED_CHANGES = EntryTable.of_dataclass("change", LoggedChange)  # by id
 
 
+class CorrectionAnnouncement(TypedDict):
+    """The entry that every correction changes. at: when, in ISO 8601. Earlier releases didn't record that."""
+
+    token: str
+    at: NotRequired[str]
+
+
+LAST_CORRECTION, LAST_CORRECTION_KEY = EntryTable[CorrectionAnnouncement].of_json("last_correction"), "token"
+
+
 def log_change(
     store: KeyValueStore,
     now: datetime,
@@ -64,16 +73,21 @@ def log_change(
 
 def announce_correction(store: KeyValueStore) -> None:
     """Have every web server drop its cache. Call it when a correction or a takedown has become searchable."""
-    value = {"token": secrets.token_hex(8), "at": datetime.now(UTC).isoformat()}
-    update_entry(store, *LAST_CORRECTION, lambda _: value)
+    announcement: CorrectionAnnouncement = {"token": secrets.token_hex(8), "at": datetime.now(UTC).isoformat()}
+    LAST_CORRECTION.put(store, LAST_CORRECTION_KEY, announcement)
+
+
+def load_last_correction(store: KeyValueStore) -> VersionedRecord[CorrectionAnnouncement] | None:
+    """Return what `announce_correction` last stored, whose version grows with each call, or None before the first."""
+    return LAST_CORRECTION.get_versioned(store, LAST_CORRECTION_KEY)
 
 
 def last_correction_time(store: KeyValueStore) -> datetime | None:
     """Return when `announce_correction` was last called, or None if that is not known."""
-    entry = store.get_entry(*LAST_CORRECTION)
-    if entry is None or "at" not in entry.value:
+    announcement = LAST_CORRECTION.get(store, LAST_CORRECTION_KEY)
+    if announcement is None or "at" not in announcement:
         return None
-    return datetime.fromisoformat(entry.value["at"])
+    return datetime.fromisoformat(announcement["at"])
 
 
 def id_prefix(at: datetime) -> str:

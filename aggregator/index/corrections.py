@@ -7,6 +7,7 @@ follows the restore of a backup.
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from typing import Any
 
 from aggregator.clusters.dedupe.assignments import MANUAL_PREFIX
 from aggregator.index.base import Index
@@ -30,6 +31,13 @@ class EditorDecisions:
 
 
 DECISIONS = EntryTable.of_dataclass("correction", EditorDecisions)  # by story id
+
+
+def _list_correction_ids(stored: Mapping[str, Any]) -> list[str]:
+    return [correction["id"] for correction in stored.get("corrections", ())]
+
+
+CORRECTION_IDS = EntryTable[list[str]].read_only(DECISIONS.kind, _list_correction_ids)  # faster to read than DECISIONS
 
 
 def restore_decisions(story: Story, entry: StoreEntry | None) -> Story:
@@ -66,12 +74,7 @@ def remove_correction(index: Index, story_id: str, correction_id: str) -> None:
 
 def find_decided_stories(index: Index, correction_id: str) -> list[str]:
     """Return the ids of the stories whose decisions have a correction. They may be merged or deleted by now."""
-    return [entry.key for entry in index.list_entries(DECISIONS.kind) if correction_id in list_correction_ids(entry)]
-
-
-def list_correction_ids(entry: StoreEntry) -> list[str]:
-    """Return the ids of the corrections in one story's decisions."""
-    return [correction["id"] for correction in entry.value.get("corrections", ())]
+    return [story_id for story_id, ids in CORRECTION_IDS.read(index).items() if correction_id in ids]
 
 
 def remove_from_stories(index: Index, story_ids: Sequence[str], correction_id: str) -> None:

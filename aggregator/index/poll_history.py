@@ -3,9 +3,11 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 
 from aggregator.serialization import from_dict
-from aggregator.utils.store.entries import KeyValueStore, read_entries
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 DISCOVERY_KIND = "sources"  # of the entries in the key-value store in which crawls keep their `DiscoveryState`
 
@@ -30,6 +32,14 @@ class PollHistory:
         return any(gap_start < end and start < gap_end for gap_start, gap_end in gaps)
 
 
+_POLL_HISTORIES = EntryTable[PollHistory].read_only(DISCOVERY_KIND, partial(from_dict, PollHistory))  # by site
+
+
+def list_polled_sites(store: KeyValueStore) -> list[str]:
+    """Return the sorted names of the sites that were ever polled. Raises IndexUnavailable."""
+    return _POLL_HISTORIES.list_keys(store)
+
+
 def load_poll_histories(store: KeyValueStore, among: Iterable[str] | None = None) -> dict[str, PollHistory]:
     """Return the history of each site that was polled, or only of those in *among*. Raises IndexUnavailable."""
-    return {entry.key: from_dict(PollHistory, entry.value) for entry in read_entries(store, DISCOVERY_KIND, among)}
+    return _POLL_HISTORIES.read(store, among)

@@ -7,20 +7,22 @@ import re
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Never
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.index.query.nodes import Exact, Node, Phrase, any_of
 from aggregator.index.query.visibility import ALL_STORED, including_hidden
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable, VersionedRecord
 from aggregator.version import __version__
 
 KIND = "retag"
 UPGRADE = "upgrade"  # the key of the task that a new version adds, and so does opening an index of an older schema
-VERSION_ENTRY = ("retag-version", "version")  # kind and key
-IN_USE_ENTRY = ("retag-queue", "in-use")  # exists while the queue may have other tasks than UPGRADE
-FIRST_RECORDED_VERSION = "0.8.0"  # an index without that entry has this version's tags, or had an older schema
+TAGGING_VERSION, VERSION_KEY = EntryTable[str].of_field("retag-version", "version"), "version"
+# This entry exists while the queue may have other tasks than UPGRADE.
+IN_USE, IN_USE_KEY = EntryTable[dict[str, Never]].of_json("retag-queue"), "in-use"
+FIRST_RECORDED_VERSION = "0.8.0"  # an index without a TAGGING_VERSION has this version's tags, or had an older schema
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,32 +57,35 @@ class RetagTask:
         return including_hidden(any_of([*people, *map(Phrase, self.names)]))
 
 
+RETAG_TASKS = EntryTable.of_dataclass(KIND, RetagTask)
+
+
 @dataclass(frozen=True, slots=True)
 class QueuedTask:
     task: RetagTask
-    entry: StoreEntry
+    entry: VersionedRecord[RetagTask]
 
 
 def add_task(store: KeyValueStore, key: str, task: RetagTask) -> None:
     """Replaces a task that has the same key."""
-    update_entry(store, KIND, key, lambda _: to_dict(task))
+    RETAG_TASKS.put(store, key, task)
     if key != UPGRADE:
-        update_entry(store, *IN_USE_ENTRY, lambda _: {})
+        IN_USE.put(store, IN_USE_KEY, {})
 
 
 def has_version_changed(store: Index) -> bool:
     """Whether another version of the program, with other rules and people, may have tagged the stored stories."""
-    entry = store.get_entry(*VERSION_ENTRY)
-    if entry:
-        return bool(entry.value["version"] != __version__)
+    version = TAGGING_VERSION.get(store, VERSION_KEY)
+    if version is not None:
+        return version != __version__
     return __version__ != FIRST_RECORDED_VERSION and bool(store.sites())
 
 
 def record_version_if_new(index: Index) -> None:
     """Note that this version tags the first stories of an index, so that they are not taken for older ones."""
     with suppress(IndexUnavailable):  # without the note, the stories are only tagged once more
-        if index.get_entry(*VERSION_ENTRY) is None and not index.sites():
-            index.put_entry(*VERSION_ENTRY, {"version": __version__}, None)
+        if not TAGGING_VERSION.has(index, VERSION_KEY) and not index.sites():
+            TAGGING_VERSION.add(index, VERSION_KEY, __version__)
 
 
 def queue_version_change(store: Index) -> None:
@@ -88,15 +93,15 @@ def queue_version_change(store: Index) -> None:
     record_version_if_new(store)
     if has_version_changed(store):
         add_task(store, UPGRADE, RetagTask(upgraded_from=_find_finished_version(store)))
-        update_entry(store, *VERSION_ENTRY, lambda _: {"version": __version__})
+        TAGGING_VERSION.put(store, VERSION_KEY, __version__)
 
 
 def _find_finished_version(store: KeyValueStore) -> str | None:
     """Return the recorded version, or None if there is none or an upgrade's task is unfinished."""
-    entry = store.get_entry(*VERSION_ENTRY)
-    if entry is None or store.get_entry(KIND, UPGRADE):
+    version = TAGGING_VERSION.get(store, VERSION_KEY)
+    if version is None or RETAG_TASKS.has(store, UPGRADE):
         return None
-    return str(entry.value["version"])
+    return version
 
 
 def _parse_version(version: str) -> list[int]:
@@ -105,29 +110,28 @@ def _parse_version(version: str) -> list[int]:
 
 def may_have_tasks(store: KeyValueStore) -> bool:
     """Return False if the queue is empty. Unlike `list_tasks`, this doesn't make a server refresh."""
-    return bool(store.get_entry(KIND, UPGRADE) or store.get_entry(*IN_USE_ENTRY))
+    return RETAG_TASKS.has(store, UPGRADE) or IN_USE.has(store, IN_USE_KEY)
 
 
 def list_tasks(store: KeyValueStore) -> list[QueuedTask]:
     """Tasks for some people come first, so that a change does not wait for a pass over all stories."""
-    tasks = (QueuedTask(from_dict(RetagTask, entry.value), entry) for entry in store.list_entries(KIND))
+    tasks = (QueuedTask(entry.record, entry) for entry in RETAG_TASKS.read_versioned(store))
     return sorted(tasks, key=lambda queued: queued.task.is_for_all)
 
 
 def save_progress(store: KeyValueStore, queued: QueuedTask, after: str | None) -> None:
     """Store the cursor of the next batch. None ends the task. Does nothing if the task was replaced meanwhile."""
-    entry = queued.entry
     if after is None:
-        store.delete_entry(KIND, entry.key, entry.version)
+        RETAG_TASKS.delete_if_unchanged(store, queued.entry)
         _update_in_use(store)
     else:
-        store.put_entry(KIND, entry.key, {**entry.value, "after": after}, entry.version)
+        RETAG_TASKS.set_fields_if_unchanged(store, queued.entry, after=after)
 
 
 def _update_in_use(store: KeyValueStore) -> None:
     """Record whether tasks remain, including those that an earlier release has added."""
-    in_use = store.get_entry(*IN_USE_ENTRY)  # first, so that it is not deleted if a task is added meanwhile
-    if store.list_entries(KIND):
-        update_entry(store, *IN_USE_ENTRY, lambda _: {})
+    in_use = IN_USE.get_versioned(store, IN_USE_KEY)  # first, so that it is not deleted if a task is added meanwhile
+    if RETAG_TASKS.list_keys(store):
+        IN_USE.put(store, IN_USE_KEY, {})
     elif in_use:
-        store.delete_entry(*IN_USE_ENTRY, in_use.version)
+        IN_USE.delete_if_unchanged(store, in_use)

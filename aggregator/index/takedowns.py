@@ -9,7 +9,7 @@ from aggregator.errors import BadInput
 from aggregator.index.base import Index
 from aggregator.index.post_checksums import edition_checksums, post_checksums, text_checksums
 from aggregator.model import Page, Story
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
 from aggregator.utils.store.table import EntryTable
 from aggregator.utils.urls import BadUrl, canonical, story_id
 
@@ -209,13 +209,13 @@ def extend_takedowns(index: Index, checksums: Iterable[str]) -> None:
     """Add the checksums of one post to the takedowns that have one of them. Raises IndexUnavailable."""
     added = tuple(checksums)
 
-    def extend(entry: StoreEntry | None) -> dict[str, object] | None:
-        return {**entry.value, "checksums": limit_checksums((*entry.value["checksums"], *added))} if entry else None
+    def extend(stored: Takedown) -> dict[str, object]:
+        return {"checksums": limit_checksums((*stored.checksums, *added))}
 
     for takedown in load_takedowns(index):
         missing = set(added).difference(takedown.checksums)
         if not takedown.lifted and 0 < len(missing) < len(set(added)):
-            update_entry(index, TAKEDOWNS.kind, takedown.key, extend)
+            TAKEDOWNS.update_fields(index, takedown.key, extend)
 
 
 def limit_checksums(checksums: Iterable[str]) -> tuple[str, ...]:

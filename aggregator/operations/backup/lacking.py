@@ -6,7 +6,7 @@ from pathlib import Path
 
 from aggregator.errors import BadInput
 from aggregator.index.completeness import UNFINISHED_COPY
-from aggregator.index.lost_stories import LOSS_ENTRY
+from aggregator.index.lost_stories import LOSS_KEY, LOSS_NOTICED
 from aggregator.operations.backup.manifest import DATABASE_PATH, Manifest, list_backups, open_read_only
 
 LACKS_STORIES = "the backup lacks stories"  # the start of such an omission in a manifest
@@ -18,7 +18,7 @@ def lacks_stories(backup: Path, manifest: Manifest) -> bool:
         return True
     select = "SELECT 1 FROM register WHERE (kind, key) = (?, ?) OR kind = ?"
     with suppress(sqlite3.Error), closing(open_read_only(backup / DATABASE_PATH)) as db:  # `verify_backup` finds damage
-        return db.execute(select, (*LOSS_ENTRY, UNFINISHED_COPY)).fetchone() is not None
+        return db.execute(select, (LOSS_NOTICED.kind, LOSS_KEY, UNFINISHED_COPY)).fetchone() is not None
     return False
 
 

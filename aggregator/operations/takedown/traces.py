@@ -13,7 +13,7 @@ from aggregator.digest.redaction import StoryFilter, redact_folder
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index.audit_log import load_changes, save_change
 from aggregator.index.base import Index
-from aggregator.index.corrections import BULK_COUNT, DECISIONS, list_correction_ids
+from aggregator.index.corrections import BULK_COUNT, CORRECTION_IDS, DECISIONS
 from aggregator.index.takedowns import normalise_url
 from aggregator.index.unfinished_takedowns import load_unfinished
 from aggregator.operations.corrections.digest_files import open_digest_folder, render_corrected
@@ -130,8 +130,8 @@ def redact_corrections(index: Index, story_ids: Set[str]) -> None:
 
     The log keeps who made a correction and when.
     """
-    entries = [entry for entry in index.list_entries(DECISIONS.kind) if entry.key in story_ids]
-    correction_ids = {*list_correction_ids(entry) for entry in entries}
+    entries = [entry for entry in CORRECTION_IDS.read_versioned(index) if entry.key in story_ids]
+    correction_ids = {*entry.record for entry in entries}
     for change in load_changes(index):
         if change.topic == "story" and change.details.get("story") in story_ids:
             save_change(index, replace(change, text=CORRECTION_TEXT))

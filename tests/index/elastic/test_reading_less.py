@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from aggregator.index import Search
-from aggregator.index.audit_log import LAST_CORRECTION
+from aggregator.index.audit_log import LAST_CORRECTION, LAST_CORRECTION_KEY
 from aggregator.index.elastic import point_in_time
 from aggregator.index.elastic.point_in_time import PointInTimePool
 from aggregator.index.query.nodes import Exact
@@ -72,5 +72,5 @@ def test_a_postponed_check_expires_the_same_values(index):
     assert client.get("/test/slow/counts").json() == [0, 0]
     store(index, "a")
     assert client.get("/test/slow/counts").json() == [0, 1]
-    index.put_entry(*LAST_CORRECTION, {}, None)
+    index.put_entry(LAST_CORRECTION.kind, LAST_CORRECTION_KEY, {}, None)
     assert client.get("/test/slow/counts").json() == [1, 1]

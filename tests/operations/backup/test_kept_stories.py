@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.index import open_index
-from aggregator.index.audit_log import LAST_CORRECTION
+from aggregator.index.audit_log import load_last_correction
 from aggregator.index.corrections import add_correction, place_stories
 from aggregator.index.embedded.snapshot_file import SnapshotFile
 from aggregator.index.post_checksums import edition_checksums, post_checksums
@@ -101,7 +101,7 @@ def test_a_lost_correction_hides_its_story_again_and_expires_cached_pages(index,
     put_and_group(index, [FERRY, JURY])
     apply_saved_decisions(index, read_entries(lost), ())
     assert find_hidden(index) == {FERRY.id: False, JURY.id: True}
-    assert index.get_entry(*LAST_CORRECTION)
+    assert load_last_correction(index)
 
 
 def test_a_story_returns_to_the_event_into_which_an_editor_has_moved_it(index, lost):

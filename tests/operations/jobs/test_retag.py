@@ -265,10 +265,9 @@ def test_an_upgrade_runs_the_repairs_that_the_old_version_needs(
     monkeypatch.setattr(QueueRetagger, "_restore_summaries", lambda *_: repairs.add("summaries"))
     monkeypatch.setattr(QueueRetagger, "_free_false_duplicates", lambda *_: repairs.add("duplicates"))
     monkeypatch.setattr(retag, "free_false_promotions", lambda *_: repairs.add("promotions") or 0)
-    entry = index.get_entry(*retag_queue.VERSION_ENTRY)
-    index.delete_entry(*retag_queue.VERSION_ENTRY, entry.version)
+    assert retag_queue.TAGGING_VERSION.delete(index, retag_queue.VERSION_KEY)
     if version:
-        index.put_entry(*retag_queue.VERSION_ENTRY, {"version": version}, None)
+        retag_queue.TAGGING_VERSION.add(index, retag_queue.VERSION_KEY, version)
     if is_unfinished:
         retag_queue.add_task(index, retag_queue.UPGRADE, retag_queue.RetagTask(upgraded_from="0.8.0"))
     assert run_queue(index, config).read >= 3

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.drops import MovedAfterTakedown, TakedownRequested
-from aggregator.index.audit_log import LAST_CORRECTION
+from aggregator.index.audit_log import load_last_correction
 from aggregator.index.post_checksums import post_checksums
 from aggregator.index.query.visibility import ALL_STORED
 from aggregator.index.takedowns import Takedown, save_takedown
@@ -77,7 +77,7 @@ def test_of_the_stored_stories_at_rejected_urls_only_those_that_were_taken_down_
             gate.check_story(story)
     gate.close((), index_answers=True)
     assert [story.url for story in index.scan(ALL_STORED)] == [FERRY.url]
-    assert index.get_entry(*LAST_CORRECTION)
+    assert load_last_correction(index)
 
 
 def test_a_takedown_during_the_crawl_removes_the_other_pages_of_its_story(index, tmp_path):

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.drops import MovedAfterTakedown, TakedownRequested
-from aggregator.index.audit_log import LAST_CORRECTION
+from aggregator.index.audit_log import load_last_correction
 from aggregator.index.corrections import add_correction
 from aggregator.index.post_checksums import edition_checksums, text_checksums
 from aggregator.index.query.visibility import ALL_STORED
@@ -174,7 +174,7 @@ def test_only_the_takedowns_of_sites_that_are_in_force_are_repeated(index):
 def test_a_removal_expires_the_cached_pages_of_servers(index):
     put_and_group(index, [BAKERY])
     remove_from_index(index, find_target(index, OF_BAKERY))
-    assert index.get_entry(*LAST_CORRECTION)
+    assert load_last_correction(index)
 
 
 def test_lifting_a_takedown_forgets_only_the_pages_that_it_has_blocked(index):
