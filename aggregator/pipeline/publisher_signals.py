@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 
 from aggregator.fetch.content_signals import TDM_RESERVATION, ContentSignal, allows, page_reserves_mining
 from aggregator.model import Page
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 KIND = "signals"  # of the entries in the key-value store; their keys are hosts
 
@@ -35,6 +35,9 @@ class HostSignals:
         return (*map(str, self.content), *reservation)
 
 
+HOST_SIGNALS = EntryTable.of_dataclass(KIND, HostSignals)
+
+
 class PublisherSignals:
     """The signals of hosts: those that were loaded, and those that are recorded until `save`."""
 
@@ -46,7 +49,7 @@ class PublisherSignals:
     @classmethod
     def load(cls, store: KeyValueStore) -> Self:
         """The signals as the latest crawls saw them. Raises IndexUnavailable."""
-        return cls({entry.key: from_dict(HostSignals, entry.value) for entry in store.list_entries(KIND)})
+        return cls(HOST_SIGNALS.read(store))
 
     def allows(self, url: str, use: str) -> bool:
         """Whether the URL's publisher allows a use, such as `content_signals.AI_INPUT`."""
@@ -81,10 +84,10 @@ class PublisherSignals:
         """Store what was recorded. Most hosts have no signals, and get no entry. Raises IndexUnavailable."""
         if not self._changes:
             return
-        stored_hosts = store.get_entries(KIND, list(self._changes)).keys()
+        stored_hosts = set(HOST_SIGNALS.list_keys(store, list(self._changes)))
         for host, changes in tuple(self._changes.items()):  # the backfill of another site may add hosts meanwhile
             if host in stored_hosts or any(changes.values()):
-                update_entry(store, KIND, host, partial(self._merge, host))
+                HOST_SIGNALS.update(store, host, partial(self._merge, host), HostSignals())
 
     def _record(self, url: str, site: str, **fields: Any) -> None:
         host = _host(url)
@@ -92,10 +95,9 @@ class PublisherSignals:
         if site:
             self._sites[host].add(site)
 
-    def _merge(self, host: str, entry: StoreEntry | None) -> dict[str, Any] | None:
-        stored = from_dict(HostSignals, entry.value) if entry else HostSignals()
+    def _merge(self, host: str, stored: HostSignals) -> HostSignals | None:
         merged = replace(stored, sites=tuple(sorted({*stored.sites, *self._sites[host]})), **self._changes[host])
-        return None if merged == stored else to_dict(merged)
+        return None if merged == stored else merged
 
 
 def _host(url: str) -> str:
