@@ -15,8 +15,8 @@ from aggregator.channels.subscriptions import SECRET_BYTES, find_unsubscribed_se
 from aggregator.config import Config
 from aggregator.config.settings import DEFAULT_WEB_NAME
 from aggregator.config.translation import gettext, use_language
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 KIND = "consent"  # of the entries in the key-value store
 OPERATOR_SERIES = frozenset({"digest", "health"})  # all other series of mails are watches
@@ -48,6 +48,9 @@ class MailConsent:
         return f"/confirm/{_key(self.address)}/{self.secret}"
 
 
+CONSENTS = EntryTable.of_dataclass(KIND, MailConsent)  # by a hash of the address
+
+
 def get_answer(store: KeyValueStore, config: Config, channel: Channel) -> Answer:
     """Other channels than mail count as confirmed. So does an address in MAIL_TRUSTED_DOMAINS, until it declines."""
     if channel.kind != "mail":
@@ -70,22 +73,21 @@ def may_ask_again(store: KeyValueStore, channel: Channel, now: datetime) -> bool
 
 
 def load_consent(store: KeyValueStore, address: str) -> MailConsent | None:
-    entry = store.get_entry(KIND, _key(address))
-    return from_dict(MailConsent, entry.value) if entry else None
+    return CONSENTS.get(store, _key(address))
 
 
 def find_consent(store: KeyValueStore, key: str, secret: str) -> MailConsent | None:
     """key, secret: the last two parts of its path. None if they are wrong."""
-    entry = store.get_entry(KIND, key)
-    if entry is None or not hmac.compare_digest(str(entry.value["secret"]).encode(), secret.encode()):
+    consent = CONSENTS.get(store, key)
+    if consent is None or not hmac.compare_digest(consent.secret.encode(), secret.encode()):
         return None
-    return from_dict(MailConsent, entry.value)
+    return consent
 
 
 def set_answer(store: KeyValueStore, address: str, answer: Answer) -> MailConsent:
     """An earlier link keeps working."""
     consent = replace(load_consent(store, address) or _new_consent(address), answer=answer)
-    update_entry(store, KIND, _key(address), lambda _: to_dict(consent))
+    CONSENTS.put(store, _key(address), consent)
     return consent
 
 
@@ -94,12 +96,12 @@ def ask_for_consent(store: KeyValueStore, config: Config, channel: Channel, user
 
     The mail has no text that a user typed, so it can carry neither spam nor the names of clients.
     """
-    previous = store.get_entry(KIND, _key(channel.where))
-    consent = from_dict(MailConsent, previous.value) if previous else replace(_new_consent(channel.where), requests=0)
+    previous = CONSENTS.get_versioned(store, _key(channel.where))
+    consent = previous.record if previous else replace(_new_consent(channel.where), requests=0)
     if not consent.may_ask_again(now):
         return
     consent = replace(consent, requests=consent.requests + 1, asked_at=now)
-    entry = store.put_entry(KIND, _key(consent.address), to_dict(consent), previous.version if previous else None)
+    entry = CONSENTS.put_if_unchanged(store, _key(consent.address), consent, previous)
     if entry is None:
         return
     message = _write_request(config, consent, user, now)
@@ -107,9 +109,9 @@ def ask_for_consent(store: KeyValueStore, config: Config, channel: Channel, user
         Sender(config).send(message, channel, "", now)
     except NotDelivered:
         if previous:
-            store.put_entry(KIND, entry.key, previous.value, entry.version)
+            CONSENTS.put_if_unchanged(store, entry.key, previous.record, entry)
         else:
-            store.delete_entry(KIND, entry.key, entry.version)
+            CONSENTS.delete_if_unchanged(store, entry)
         raise
 
 

@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from hashlib import blake2b
 
 from aggregator.channels.address import Channel
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 KIND = "subscription"  # of the entries in the key-value store
 SECRET_BYTES = 16
@@ -28,43 +28,46 @@ class MailSubscription:
         return f"/unsubscribe/{_key(self.series, self.address)}/{self.secret}"
 
 
+SUBSCRIPTIONS = EntryTable.of_dataclass(KIND, MailSubscription)  # by a hash of the series and the address
+
+
 def get_subscription(store: KeyValueStore, series: str, address: str) -> MailSubscription:
     """The first call for a recipient creates it."""
     new = MailSubscription(series, address, secrets.token_hex(SECRET_BYTES))
-    entry = update_entry(store, KIND, _key(series, address), lambda entry: None if entry else to_dict(new))
-    return from_dict(MailSubscription, entry.value) if entry else new
+    return SUBSCRIPTIONS.update_or_create(store, _key(series, address), lambda stored: None if stored else new) or new
 
 
 def find_subscription(store: KeyValueStore, key: str, secret: str) -> MailSubscription | None:
     """key, secret: the last two parts of its path. None if they are wrong."""
-    entry = store.get_entry(KIND, key)
-    if entry is None or not hmac.compare_digest(str(entry.value["secret"]).encode(), secret.encode()):
+    subscription = SUBSCRIPTIONS.get(store, key)
+    if subscription is None or not hmac.compare_digest(subscription.secret.encode(), secret.encode()):
         return None
-    return from_dict(MailSubscription, entry.value)
+    return subscription
 
 
 def set_active(store: KeyValueStore, subscription: MailSubscription, is_active: bool) -> MailSubscription:
     changed = replace(subscription, is_active=is_active)
-    update_entry(store, KIND, _key(changed.series, changed.address), lambda entry: to_dict(changed) if entry else None)
+    SUBSCRIPTIONS.update(store, _key(changed.series, changed.address), lambda _: changed)
     return changed
 
 
 def has_unsubscribed(store: KeyValueStore, series: str, channel: Channel) -> bool:
-    entry = store.get_entry(KIND, _key(series, channel.where)) if channel.kind == "mail" else None
-    return entry is not None and not entry.value["is_active"]
+    subscription = SUBSCRIPTIONS.get(store, _key(series, channel.where)) if channel.kind == "mail" else None
+    return subscription is not None and not subscription.is_active
 
 
 def find_unsubscribed_series(store: KeyValueStore, address: str) -> set[str]:
     """The series from which an address has unsubscribed."""
-    inactive = (entry.value for entry in store.list_entries(KIND) if not entry.value["is_active"])
-    return {value["series"] for value in inactive if value["address"].lower() == address.lower()}
+    inactive = (each for each in SUBSCRIPTIONS.read(store).values() if not each.is_active)
+    return {each.series for each in inactive if each.address.lower() == address.lower()}
 
 
 def delete_subscriptions(store: KeyValueStore, series: str) -> None:
     """Only the active ones, so that a new series with the same name doesn't mail those who have unsubscribed."""
-    for entry in store.list_entries(KIND):
-        if entry.value["series"] == series and entry.value["is_active"]:
-            store.delete_entry(KIND, entry.key, entry.version)
+    for entry in SUBSCRIPTIONS.read_versioned(store):
+        subscription = entry.record
+        if subscription.series == series and subscription.is_active:
+            SUBSCRIPTIONS.delete_if_unchanged(store, entry)
 
 
 def _key(series: str, address: str) -> str:
