@@ -25,10 +25,13 @@ from aggregator.index.query.analysis import (
     words,
 )
 from aggregator.index.query.nodes import Between, Everything, Exact, Not, all_of
-from aggregator.utils.store.entries import MAX_VALUE_BYTES, update_entry
+from aggregator.utils.store.entries import MAX_VALUE_BYTES
+from aggregator.utils.store.table import EntryTable
 
 log = logging.getLogger(__name__)
 KIND = "common-words"
+COMMON_WORDS = EntryTable[str].of_field(KIND, "words")  # by first letter, separated by spaces
+_UPDATE_DAY = EntryTable[str].of_field(KIND, "day")
 _LAST_UPDATE = "last-update"  # the key of the only entry that holds no words
 MAX_WORDS = 50_000
 MIN_STORIES_PER_WORD = 2  # a word that only one story has may be misspelt itself
@@ -44,12 +47,12 @@ def find_corrections(index: Index, text: str) -> Sequence[str]:
     if len(terms) != 1 or not edits:
         return ()
     word = terms[0].text
-    entry = index.get_entry(KIND, word[0])
-    if entry is None:
+    common_words = COMMON_WORDS.get(index, word[0])
+    if common_words is None:
         return ()
     distances = {
         similar: OSA.distance(word, similar)
-        for similar in fuzzy_matches(word, entry.value["words"].split(), edits)
+        for similar in fuzzy_matches(word, common_words.split(), edits)
         if similar != word
     }
     smallest = min(distances.values(), default=0)
@@ -63,14 +66,13 @@ def update_common_words(index: Index, now: datetime) -> None:
     """
     today = now.date().isoformat()
     try:
-        last_update = index.get_entry(KIND, _LAST_UPDATE)
-        if last_update and last_update.value["day"] == today:
+        last_update = _UPDATE_DAY.get_versioned(index, _LAST_UPDATE)
+        if last_update and last_update.record == today:
             return
         start, stories = _choose_sample(index, now)
         if last_update is None and stories < MIN_STORIES:
             return
-        version = last_update.version if last_update else None
-        if index.put_entry(KIND, _LAST_UPDATE, {"day": today}, version):  # of several processes, only one succeeds
+        if _UPDATE_DAY.put_if_unchanged(index, _LAST_UPDATE, today, last_update):  # only one process succeeds
             _store_list(index, islice(_rank_words(_count_words(index, start)), MAX_WORDS))
     except AggregatorError as error:
         log.warning("could not update the list of common words; searches work without it: %s", error)
@@ -108,13 +110,13 @@ def _store_list(index: Index, ranked: Iterable[str]) -> None:
         by_initial[word[0]].append(word)
     for initial, with_initial in by_initial.items():
         _store_entry(index, initial, with_initial)
-    for entry in index.list_entries(KIND):
+    for entry in COMMON_WORDS.read_versioned(index):
         if entry.key != _LAST_UPDATE and entry.key not in by_initial:
-            index.delete_entry(KIND, entry.key, entry.version)
+            COMMON_WORDS.delete_if_unchanged(index, entry)
 
 
 def _store_entry(index: Index, initial: str, ranked: Sequence[str]) -> None:
     """Words that don't fit into the entry are left out."""
     encoded = f"{' '.join(ranked)} ".encode()
     text = encoded[:_MAX_LIST_BYTES].rpartition(b" ")[0].decode()
-    update_entry(index, KIND, initial, lambda _: {"words": text})
+    COMMON_WORDS.put(index, initial, text)
