@@ -8,26 +8,38 @@ import logging
 from collections.abc import Collection, Iterator, Mapping
 from datetime import UTC, datetime, timedelta
 from itertools import islice
-from typing import Any
+from typing import Literal, TypedDict, cast
 
 from aggregator.clusters.dedupe.assignments import Assignment, AssignmentStore, ClusteredStory
 from aggregator.clusters.dedupe.window_log import clear_changes, record_change
 from aggregator.clusters.threads.grouper import SPAN_DAYS, ThreadChanges, ThreadGrouper
 from aggregator.clusters.threads.records import MERGES, read_pins
 from aggregator.clusters.threads.similarity import ThreadStory
-from aggregator.utils.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 log = logging.getLogger(__name__)
 
-# Both the kind and the key of the entry that records the progress. The entry has two optional fields:
-# - "built_until" is the time up to which stories have their threads. It is removed once all stories have them.
-# - "merges" maps each thread that has ended to the one that its stories must still be moved into.
-PROGRESS = "threads"
+PROGRESS = "threads"  # both the kind and the key of the entry that records the progress
 MAX_LOADED_STORIES = 100_000
 STEP = timedelta(days=7)
 SPAN = timedelta(days=SPAN_DAYS + 1)
 
 _BEGINNING = datetime.min.replace(year=2, tzinfo=UTC)
+
+
+class ThreadProgress(TypedDict, total=False):
+    """The work on threads that is left.
+
+    built_until: the time up to which stories have their threads. It is removed once all stories have them.
+    merges: maps each thread that has ended to the one that its stories must still be moved into.
+    """
+
+    built_until: str
+    merges: Mapping[str, str]
+
+
+_THREAD_PROGRESS = EntryTable[ThreadProgress].of_json(PROGRESS)
 
 
 class ThreadWriter:
@@ -39,8 +51,8 @@ class ThreadWriter:
     def __init__(self, store: KeyValueStore, assignments: AssignmentStore) -> None:
         self._store = store
         self._assignments = assignments
-        entry = store.get_entry(PROGRESS, PROGRESS)
-        self._progress: Mapping[str, Any] = entry.value if entry else {"built_until": _BEGINNING.isoformat()}
+        stored = _THREAD_PROGRESS.get(store, PROGRESS)
+        self._progress = ThreadProgress(built_until=_BEGINNING.isoformat()) if stored is None else stored
 
     def has_unfinished_work(self) -> bool:
         """Return whether `finish_merges` or `build_missing` has anything to do."""
@@ -98,14 +110,15 @@ class ThreadWriter:
         self.save((), {}, grouper.collect_changes())
         return count
 
-    def _record(self, field: str, value: object) -> None:
+    def _record(self, field: Literal["built_until", "merges"], value: object) -> None:
         """Set a field of the recorded progress, or remove it if the value is None."""
-        progress = {name: old for name, old in self._progress.items() if name != field}
+        progress: dict[str, object] = {name: old for name, old in self._progress.items() if name != field}
         if value is not None:
             progress[field] = value
-        if progress != self._progress:
-            update_entry(self._store, PROGRESS, PROGRESS, lambda _: progress)
-            self._progress = progress
+        if progress != dict(self._progress):
+            changed = cast("ThreadProgress", progress)
+            _THREAD_PROGRESS.put(self._store, PROGRESS, changed)
+            self._progress = changed
 
 
 def load_thread_story(grouper: ThreadGrouper, story: ClusteredStory) -> None:

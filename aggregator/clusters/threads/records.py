@@ -20,9 +20,9 @@ def current_thread_id(store: KeyValueStore, thread: str) -> str:
 
 def forget_merge(store: KeyValueStore, ended: str, into: str | None) -> None:
     """Give a thread its id back, if it was merged into that one."""
-    entry = store.get_entry(MERGES.kind, ended)
-    if entry and entry.value["into"] == into:
-        store.delete_entry(MERGES.kind, ended, entry.version)
+    entry = MERGES.get_versioned(store, ended)
+    if entry and entry.record == into:
+        MERGES.delete_if_unchanged(store, entry)
 
 
 def read_pins(store: KeyValueStore) -> dict[str, str | None]:
