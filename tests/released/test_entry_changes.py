@@ -9,7 +9,7 @@ from functools import cache
 import pytest
 
 from aggregator.clusters.dedupe.window_log import WINDOW_LOG
-from aggregator.crawl.discovery.state import DiscoveryState
+from aggregator.crawl.discovery.state import DISCOVERY_STATES
 from aggregator.crawl.schedule.people_changes import SNAPSHOT
 from aggregator.crawl.schedule.timing.history import JOB_RECORDS
 from aggregator.index.audit_log import announce_correction
@@ -71,14 +71,6 @@ def use_key(index, name):
     assert find_key(index, name, index.get_entry("key", name).value["sha256"], date(2027, 2, 1))
 
 
-def save_discovery_state(index, site):
-    stored_spec = index.get_entry("sources", site).value["spec"]
-    with pytest.MonkeyPatch.context() as patch:  # the hash of other sources would reset the state
-        patch.setattr("aggregator.crawl.discovery.state._short_hash", lambda _: stored_spec)
-        state = DiscoveryState.load(index, site, [])
-    state.save(index, site)
-
-
 # By kind, a change and the fields that it is about.
 CHANGES = {
     "account": (rewrite(CRAWL_HISTORIES), ()),
@@ -92,7 +84,7 @@ CHANGES = {
     "pace": (rewrite(JOB_RECORDS), ()),
     "retag-people": (rewrite(SNAPSHOT), ()),
     "retag-version": (lambda index, _: queue_version_change(index), ("version",)),
-    "sources": (save_discovery_state, ()),
+    "sources": (rewrite(DISCOVERY_STATES), ()),
     "watch": (change_watch, ("is_paused", "title")),
 }
 

@@ -29,11 +29,12 @@ from aggregator.model import PageRecord
 from aggregator.pipeline.items.item import Item
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stats.backfill_report import BackfillReport
-from aggregator.utils.store.entries import KeyValueStore, update_entry
+from aggregator.utils.store.entries import KeyValueStore
+from aggregator.utils.store.table import EntryTable
 
 INTERRUPTED = "the crawl was stopped; the same command goes on from there"
 OTHER_SITEMAP_PATHS = ("/sitemap_index.xml", "/wp-sitemap.xml")
-UNREAD_KIND = "unread_lists"  # of the entries in the key-value store, one for each site
+UNREAD_LISTS = EntryTable[list[str]].of_field("unread_lists", "hashes")  # by site, newest first
 MAX_UNREAD_LISTS = 2000  # an entry has room for twice as many hashes
 
 
@@ -193,10 +194,11 @@ def _remember_unread_lists(store: KeyValueStore, site: str, urls: Iterable[str])
     So each list asks only once for the command to be repeated.
     """
     hashes = sorted({hash_link(Link(url)) for url in urls})[:MAX_UNREAD_LISTS]
-    entry = store.get_entry(UNREAD_KIND, site) if hashes else None
-    known = entry.value["hashes"] if entry else []
+    if not hashes:
+        return False
+    known = UNREAD_LISTS.get(store, site) or []
     if set(hashes) <= set(known):
         return False
     newest_first = list(dict.fromkeys([*hashes, *known]))
-    update_entry(store, UNREAD_KIND, site, lambda _: {"hashes": newest_first[:MAX_UNREAD_LISTS]})
+    UNREAD_LISTS.put(store, site, newest_first[:MAX_UNREAD_LISTS])
     return True

@@ -14,8 +14,7 @@ from aggregator.crawl.schedule.timing.history import MAX_CLOCK_SKEW
 from aggregator.index import Index
 from aggregator.index.poll_history import DISCOVERY_KIND
 from aggregator.index.takedowns import normalise_url
-from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import update_entry
+from aggregator.utils.store.table import EntryTable
 
 SEARCH_AFTER = timedelta(days=1)  # of failing sources, and the minimum time between two searches for others
 MAX_SEEN_ITEMS = 2000  # of all feeds of a site; an entry has room for twice as many
@@ -72,11 +71,10 @@ class DiscoveryState:
     page_turns: int = 0
 
     @classmethod
-    def load(cls, index: Index, site: str, sources: Iterable[Source]) -> Self:
+    def load(cls, index: Index, site: str, sources: Iterable[Source]) -> DiscoveryState:
         """The state of a site whose spec has these sources. Raises IndexUnavailable."""
         spec_hash = _short_hash(" ".join(source.url for source in sources))
-        entry = index.get_entry(DISCOVERY_KIND, site)
-        stored = from_dict(cls, entry.value) if entry else None
+        stored = DISCOVERY_STATES.get(index, site)
         if stored is None:
             return cls(spec_hash)
         if stored.spec == spec_hash:
@@ -91,7 +89,7 @@ class DiscoveryState:
 
     def save(self, index: Index, site: str) -> None:
         """Raises IndexUnavailable."""
-        update_entry(index, DISCOVERY_KIND, site, lambda _: to_dict(self))
+        DISCOVERY_STATES.put(index, site, self)
 
     def without_future_times(self, now: datetime) -> Self:
         """Forget the times of the last poll if the clock was ahead then."""
@@ -144,6 +142,9 @@ class DiscoveryState:
             return replace(self, pause_s=(now - self.looked).total_seconds() / 2)
         pause_s = (self.pause_s or 0.0) * PAUSE_GROWTH
         return replace(self, pause_s=pause_s if 0 < pause_s < MAX_PAUSE.total_seconds() else None)
+
+
+DISCOVERY_STATES = EntryTable.of_dataclass(DISCOVERY_KIND, DiscoveryState)  # by site
 
 
 def hash_feed_items(links: Mapping[str, Iterable[Link]]) -> dict[str, tuple[str, ...]]:

@@ -74,7 +74,7 @@ class ExcludedPages:
         """Return the present ids of the accepted pages' stories that have been merged into others."""
         merged_ids: set[str] = set()
         for batch in batched(self._accepted_ids, BATCH_SIZE):
-            old_ids = list(self._index.get_entries(forwarding.KIND, batch))
+            old_ids = forwarding.FORWARDED_IDS.list_keys(self._index, batch)
             merged_ids.update(story.id for story in self._index.get(old_ids) if story)
         return merged_ids
 

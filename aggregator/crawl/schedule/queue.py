@@ -9,9 +9,10 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from aggregator.index.base import Index
-from aggregator.utils.store.entries import StoreEntry, read_entries
+from aggregator.utils.store.table import EntryTable
 
 KIND = "queue"  # of the entries in the key-value store
+QUEUED_SINCE = EntryTable[str].of_field(KIND, "since")  # by job, a time in ISO 8601
 EXPIRY = timedelta(minutes=15)  # a job that has waited longer was dropped by the workers or lost with the broker
 START_LIMIT = timedelta(minutes=1)  # a job that has left the queue usually has its lease within a few seconds
 
@@ -47,7 +48,7 @@ class LostJobFinder:
         waiting_jobs: returns the names of the jobs in the broker's queue.
         among: check only these jobs.
         """
-        marks = [_Mark(entry.key, entry.version) for entry in read_entries(index, KIND, among)]
+        marks = {_Mark(entry.key, entry.version): entry for entry in QUEUED_SINCE.read_versioned(index, among)}
         waiting = waiting_jobs() if marks else ()
         missing = [mark for mark in marks if mark.job not in waiting]
         self._left_at = {mark: self._left_at.get(mark, now) for mark in missing}
@@ -55,33 +56,32 @@ class LostJobFinder:
         for mark, left_at in self._left_at.items():
             if now - left_at < START_LIMIT:
                 continue
-            if index.delete_entry(KIND, mark.job, mark.version):
+            if QUEUED_SINCE.delete_if_unchanged(index, marks[mark]):
                 lost_jobs.append(mark.job)
         return lost_jobs
 
 
 def mark_queued(index: Index, job: str, now: datetime) -> bool:
     """Record that a job is being queued. Return False if it is already in the queue, and must not be sent again."""
-    entry = index.get_entry(KIND, job)
-    if entry and not _has_expired(entry, now):
+    entry = QUEUED_SINCE.get_versioned(index, job)
+    if entry and not _has_expired(entry.record, now):
         return False
-    version = entry.version if entry else None
-    new_entry = index.put_entry(KIND, job, {"since": now.isoformat()}, version)
+    new_entry = QUEUED_SINCE.put_if_unchanged(index, job, now.isoformat(), entry)
     return new_entry is not None  # it is None if another process has just marked the job
 
 
 def mark_dequeued(index: Index, job: str) -> None:
     """Record that a job has started, or could not be sent to the broker."""
-    entry = index.get_entry(KIND, job)
+    entry = QUEUED_SINCE.get_versioned(index, job)
     if entry:
-        index.delete_entry(KIND, job, entry.version)
+        QUEUED_SINCE.delete_if_unchanged(index, entry)
 
 
 def queued_jobs(index: Index, now: datetime, among: Iterable[str] | None = None) -> Collection[str]:
     """Return the names of the jobs that are marked as queued, unless the mark has expired. among: read only these."""
-    return {entry.key for entry in read_entries(index, KIND, among) if not _has_expired(entry, now)}
+    return {job for job, since in QUEUED_SINCE.read(index, among).items() if not _has_expired(since, now)}
 
 
-def _has_expired(entry: StoreEntry, now: datetime) -> bool:
-    age = now - datetime.fromisoformat(entry.value["since"])
+def _has_expired(since: str, now: datetime) -> bool:
+    age = now - datetime.fromisoformat(since)
     return abs(age) >= EXPIRY  # the age is negative if the clock has been set back

@@ -93,10 +93,10 @@ def save_state(store: KeyValueStore, state: SchedulerState) -> None:
 
 def delete_state(store: KeyValueStore, process: LeaseHolder) -> None:
     """Record that a scheduler was stopped on purpose. Another that still runs writes the entry again."""
-    entry = store.get_entry(SCHEDULER_KIND, KEY)
-    writer = SCHEDULER_STATE.decode(entry.value).process if entry else None
+    entry = SCHEDULER_STATE.get_versioned(store, KEY)
+    writer = entry.record.process if entry else None
     if entry and writer and (writer == process or writer.has_ended):
-        store.delete_entry(SCHEDULER_KIND, KEY, entry.version)
+        SCHEDULER_STATE.delete_if_unchanged(store, entry)
 
 
 def find_dead_scheduler(state: SchedulerState, config: Config, now: datetime) -> Stall | None:
