@@ -111,6 +111,12 @@ def active_leases(store: KeyValueStore, now: datetime, among: Iterable[str] | No
     return {lease.key: lease for lease in leases if not lease.is_free(now)}
 
 
+def break_lease(store: KeyValueStore, key: str) -> None:
+    """Delete a lease whoever holds it, unless it is renewed at this moment."""
+    if entry := store.get_entry(KIND, key):
+        store.delete_entry(KIND, key, entry.version)
+
+
 def parse_lease(entry: StoreEntry) -> Lease:
     """The inverse of `Lease.to_dict`."""
     since = datetime.fromisoformat(entry.value["since"])
