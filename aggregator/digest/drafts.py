@@ -16,8 +16,10 @@ from aggregator.digest.service import DigestService
 from aggregator.digest.unsent import list_unsent
 from aggregator.errors import BadInput
 from aggregator.index.query.nodes import Everything
+from aggregator.utils.store.table import EntryTable
 
 ONE_DAY = timedelta(days=1)
+_HAS_CLIPS = EntryTable[bool].read_only(DRAFTS.kind, lambda edits: bool(edits.get("added")))
 
 
 def open_days(digests: DigestService) -> list[date]:
@@ -58,7 +60,7 @@ def list_clips(digests: DigestService) -> tuple[str, ...]:
     today = digests.clock.day("today")
     keys = [day.isoformat() for day in (today - ONE_DAY, today, today + ONE_DAY)]
     # Every page of an editor asks this, and finding the next digest takes several requests.
-    if not any(entry.value.get("added") for entry in digests.index.get_entries(DRAFTS.kind, keys).values()):
+    if not any(_HAS_CLIPS.read(digests.index, keys).values()):
         return ()
     edits = load_edits(digests.index, open_days(digests)[0]) or DigestEdits()
     return tuple(event for event in edits.added if event not in edits.dropped)

@@ -184,8 +184,8 @@ def detach_edits(index: Index, story_ids: Set[str]) -> None:
             intro=edits.intro,
         )
 
-    for entry in index.list_entries(DRAFTS.kind):
-        if not story_ids.isdisjoint(_list_keys(DRAFTS.decode(entry.value))):
+    for entry in DRAFTS.read_versioned(index):
+        if not story_ids.isdisjoint(_list_keys(entry.record)):
             DRAFTS.update(index, entry.key, detach)
 
 
@@ -298,9 +298,9 @@ def _find_heirs(index: Index, ids: Iterable[str], leaving_ids: Set[str]) -> dict
 
 
 def _delete_before(index: Index, day: date) -> None:
-    for entry in index.list_entries(DRAFTS.kind):
+    for entry in DRAFTS.read_versioned(index):
         if entry.key < day.isoformat():
-            index.delete_entry(DRAFTS.kind, entry.key, entry.version)
+            DRAFTS.delete_if_unchanged(index, entry)
 
 
 def _clean_note(text: str) -> str:

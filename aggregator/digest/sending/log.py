@@ -264,6 +264,6 @@ class DigestLog:
 
 def channels_sent_since(index: Index, series: str, day: date, now: datetime) -> set[str]:
     """Return the channels that were sent the digest of a day, or a later one of the series."""
-    entries = (entry for entry in index.list_entries(ALERT_KIND) if entry.key.startswith(f"digest:{series}:"))
-    logs = (DIGEST_ATTEMPTS.decode(entry.value) for entry in entries)
+    entries = (entry for entry in DIGEST_ATTEMPTS.read_versioned(index) if entry.key.startswith(f"digest:{series}:"))
+    logs = (entry.record for entry in entries)
     return {log.channel for log in logs if any(sent >= day for sent in log.sent_days(now))}

@@ -7,7 +7,6 @@ from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any
 
 from aggregator.digest import memory
 from aggregator.digest.editing import edits
@@ -17,9 +16,9 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.utils.days import Clock
 from aggregator.utils.folders import exists
-from aggregator.utils.store.entries import StoreEntry, update_entry
+from aggregator.utils.store.table import EntryTable
 
-ENTRY = ("published-digests", "general")  # the kind and key in the key-value store
+PUBLISHED_DAYS, KEY = EntryTable[list[str]].of_field("published-digests", "days"), "general"  # sorted ISO dates
 MAX_DAYS = 4_000  # an entry holds 64 KiB
 
 
@@ -36,32 +35,32 @@ class PublishedDays:
     list_logs: Callable[[date], Sequence[DigestLog]]
 
     def __contains__(self, day: date) -> bool:
-        entry = self.index.get_entry(*ENTRY)
-        days = self._read_days(entry)
-        if entry is None:
+        stored = PUBLISHED_DAYS.get(self.index, KEY)
+        days = self._read_days(stored)
+        if stored is None:
             with suppress(IndexUnavailable):  # the key may only read
-                self.index.put_entry(*ENTRY, {"days": sorted(days)}, None)
+                PUBLISHED_DAYS.add(self.index, KEY, sorted(days))
         return day.isoformat() in days
 
     def peek(self, day: date) -> bool:
         """Return whether a day is among them, without filling the record. Public pages must write nothing."""
-        return day.isoformat() in self._read_days(self.index.get_entry(*ENTRY))
+        return day.isoformat() in self._read_days(PUBLISHED_DAYS.get(self.index, KEY))
 
     def add(self, days: Collection[date]) -> None:
         """Record that the digests of these days have gone out. Raises IndexUnavailable."""
 
-        def edit(entry: StoreEntry | None) -> dict[str, Any] | None:
-            all_days = self._read_days(entry) | {day.isoformat() for day in days}
-            value = {"days": sorted(all_days)[-MAX_DAYS:]}
-            return None if entry and entry.value == value else value
+        def edit(stored: list[str] | None) -> list[str] | None:
+            all_days = self._read_days(stored) | {day.isoformat() for day in days}
+            latest_days = sorted(all_days)[-MAX_DAYS:]
+            return None if latest_days == stored else latest_days
 
-        update_entry(self.index, *ENTRY, edit)
+        PUBLISHED_DAYS.update_or_create(self.index, KEY, edit)
 
-    def _read_days(self, entry: StoreEntry | None) -> set[str]:
-        if entry:
-            return set(entry.value["days"])
+    def _read_days(self, stored: list[str] | None) -> set[str]:
+        if stored is not None:
+            return set(stored)
         # Only the days that have edits or may still get some need a record.
-        days = {date.fromisoformat(draft.key) for draft in self.index.list_entries(edits.DRAFTS.kind)}
+        days = {date.fromisoformat(key) for key in edits.DRAFTS.list_keys(self.index)}
         days |= {self.clock.day("yesterday"), self.clock.day("today")}
         return {day.isoformat() for day in days if self._went_out_before_upgrade(day)}
 

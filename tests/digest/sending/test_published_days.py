@@ -37,7 +37,7 @@ def send(digests, day=FRIDAY, to="", **options):
 
 def forget_the_record(index):
     """Leave the index as an earlier release has left it."""
-    index.delete_entry(*published_days.ENTRY, index.get_entry(*published_days.ENTRY).version)
+    assert published_days.PUBLISHED_DAYS.delete(index, published_days.KEY)
 
 
 @pytest.mark.parametrize("recipients", [(), ("list",)])
