@@ -12,12 +12,11 @@ from uuid import uuid4
 
 from aggregator.channels.address import parse_channel
 from aggregator.errors import AggregatorError
-from aggregator.index import Index, StoreEntry
-from aggregator.serialization import to_dict
+from aggregator.index import Index
 from aggregator.utils.store.entries import ALERT_KIND
-from aggregator.utils.store.table import EntryTable
+from aggregator.utils.store.table import EntryTable, VersionedRecord
 from aggregator.watch.bulletin import AlertHistory, OutgoingBulletin
-from aggregator.watch.store import WATCH_KIND, list_watches
+from aggregator.watch.store import WATCHES, list_watches
 
 CLAIM_TIMEOUT = timedelta(minutes=10)  # a process that has not renewed its claim for this long counts as dead
 MAX_CLAIM_AHEAD = timedelta(days=1)  # a claim that ends later than this came from a wrong clock
@@ -77,13 +76,14 @@ class WatchState:
 
 WATCH_STATES = EntryTable.of_dataclass(ALERT_KIND, WatchState)  # by the name of the watch
 BULLETINS = EntryTable(ALERT_KIND, OutgoingBulletin.from_stored)  # by that name and the slot, as in "clients/07"
+BulletinEntry = VersionedRecord[OutgoingBulletin]
 
 
 @dataclass(frozen=True, slots=True)
 class BulletinSlot:
     """A bulletin with its deliveries, and its entry in the key-value store."""
 
-    entry: StoreEntry
+    entry: BulletinEntry
     outgoing: OutgoingBulletin
 
 
@@ -98,19 +98,20 @@ class ClaimedWatch:
     slots: list[BulletinSlot]
 
     @classmethod
-    def claim(cls, index: Index, name: str, now: datetime, listed: Sequence[StoreEntry] = ()) -> Self | None:
+    def claim(cls, index: Index, name: str, now: datetime, listed: Sequence[BulletinEntry] = ()) -> Self | None:
         """Claim a watch for CLAIM_TIMEOUT. None if another process has it.
 
         listed: all entries of ALERT_KIND. They are not read again if nobody has had the watch since.
         """
-        entry = index.get_entry(ALERT_KIND, name)
-        state = WATCH_STATES.decode(entry.value) if entry else WatchState()
+        entry = WATCH_STATES.get_versioned(index, name)
+        state = entry.record if entry else WatchState()
         if state.holder and state.until and now < state.until <= now + MAX_CLAIM_AHEAD:
             return None
         claimed = replace(state, holder=uuid4().hex, until=now + CLAIM_TIMEOUT)
-        if index.put_entry(ALERT_KIND, name, to_dict(claimed), entry.version if entry else None) is None:
+        if WATCH_STATES.put_if_unchanged(index, name, claimed, entry) is None:
             return None
-        is_current = not state.holder and entry in listed
+        is_listed = entry is not None and any(other.raw == entry.raw for other in listed)
+        is_current = is_listed and not state.holder
         slots = _parse_bulletins(listed, name) if is_current else load_bulletins(index, name)
         return cls(index, name, claimed.holder, claimed, slots)
 
@@ -150,7 +151,7 @@ class ClaimedWatch:
         """Store a new bulletin, replacing the oldest if all slots are full. Raises BadInput if it is too large."""
         key = f"{self.name}/{outgoing.bulletin.number % MAX_BULLETINS:02}"
         previous = next((slot for slot in self.slots if slot.entry.key == key), None)
-        slot = self._write_slot(key, outgoing, previous.entry.version if previous else None)
+        slot = self._write_slot(key, outgoing, previous.entry if previous else None)
         if previous:
             self.slots.remove(previous)
         self.slots.append(slot)
@@ -158,16 +159,16 @@ class ClaimedWatch:
 
     def update_slot(self, slot: BulletinSlot, outgoing: OutgoingBulletin) -> BulletinSlot:
         """Store the progress of a bulletin's deliveries."""
-        updated = self._write_slot(slot.entry.key, outgoing, slot.entry.version)
+        updated = self._write_slot(slot.entry.key, outgoing, slot.entry)
         self.slots[self.slots.index(slot)] = updated
         return updated
 
-    def _write_slot(self, key: str, outgoing: OutgoingBulletin, version: int | None) -> BulletinSlot:
-        entry = self.index.put_entry(ALERT_KIND, key, to_dict(outgoing), version)
+    def _write_slot(self, key: str, outgoing: OutgoingBulletin, previous: BulletinEntry | None) -> BulletinSlot:
+        entry = BULLETINS.put_if_unchanged(self.index, key, outgoing, previous)
         if entry is None:
             raise self._claim_lost()
-        if self.index.get_entry(WATCH_KIND, self.name) is None:
-            self.index.delete_entry(ALERT_KIND, key, entry.version)
+        if not WATCHES.has(self.index, self.name):
+            BULLETINS.delete_if_unchanged(self.index, entry)
             raise ClaimLost(f"the watch {self.name!r} was removed")
         return BulletinSlot(entry, outgoing)
 
@@ -182,21 +183,21 @@ def load_state(index: Index, name: str) -> WatchState:
 
 def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
     """The stored bulletins of a watch, oldest first."""
-    return _parse_bulletins(index.list_entries(ALERT_KIND), name)
+    return _parse_bulletins(BULLETINS.read_versioned(index), name)
 
 
-def _parse_bulletins(listed: Sequence[StoreEntry], name: str) -> list[BulletinSlot]:
+def _parse_bulletins(listed: Sequence[BulletinEntry], name: str) -> list[BulletinSlot]:
     entries = (entry for entry in listed if entry.key.startswith(f"{name}/"))
-    slots = [BulletinSlot(entry, BULLETINS.decode(entry.value)) for entry in entries]
+    slots = [BulletinSlot(entry, entry.record) for entry in entries]
     return sorted(slots, key=lambda slot: slot.outgoing.bulletin.number)
 
 
 def suspended_channels(index: Index, names: Collection[str] = ()) -> Iterator[str]:
     """A line "WATCH CHANNEL: error" for each suspended channel. names: empty means all watches."""
     watch_names = {watch.name for watch in list_watches(index) if not names or watch.name in names}
-    for entry in index.list_entries(ALERT_KIND):
+    for entry in WATCH_STATES.read_versioned(index):
         if entry.key not in watch_names:
             continue
-        for failure in WATCH_STATES.decode(entry.value).health:
+        for failure in entry.record.health:
             if failure.parked:
                 yield f"{entry.key} {parse_channel(failure.channel).display_name}: {failure.error}"

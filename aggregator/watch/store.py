@@ -3,9 +3,9 @@
 import base64
 import hmac
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -13,33 +13,82 @@ from aggregator.channels.consent import MailConsent, set_answer
 from aggregator.channels.subscriptions import delete_subscriptions, has_unsubscribed
 from aggregator.channels.webhook import SECRET_PREFIX, new_secret
 from aggregator.errors import BadInput, UnknownWatch
-from aggregator.index import Index, StoreEntry
+from aggregator.index import Index
 from aggregator.serialization import from_dict, to_dict
-from aggregator.utils.store.entries import ALERT_KIND, remove_entry, update_entry
+from aggregator.utils.store.entries import ALERT_KIND
+from aggregator.utils.store.table import EntryTable
 from aggregator.watch.watch import Watch, normalise_channels
 
 WATCH_KIND = "watch"
-TAG_WAIT_KIND = "tag-wait"  # by name, since when the digest or report of a watch waits for tags
+# By the name of a watch, since when its digest or report waits for tags, in ISO 8601.
+TAG_WAITS = EntryTable[str].of_field("tag-wait", "since")
 MAX_WATCHES = 500
 KEEP_EARLIER_QUERIES = timedelta(days=14)  # a digest reads the records of the week before its day
 MAX_EARLIER_BYTES = 40_000  # an entry holds 64 KiB
 _QUERY_FIELDS = ("query", "since", "query_changed", "timezone", "has_old_query", "unlisted_names")
 
 
+@dataclass(frozen=True, slots=True)
+class StoredWatch:
+    """A watch's whole entry. It has secrets and earlier queries, which `Watch` lacks, and every change keeps them."""
+
+    fields: Mapping[str, Any] = field(repr=False)
+
+    @property
+    def watch(self) -> Watch:
+        """Earlier releases stored a mailbox once for each spelling. One that gets the messages is kept."""
+        watch = from_dict(Watch, {"has_old_query": True, **self.fields})
+        if len({channel.lower() for channel in watch.channels}) == len(watch.channels):
+            return watch
+        confirmed_first = sorted(watch.channels, key=lambda channel: channel in watch.unconfirmed)
+        return replace(watch, channels=normalise_channels(confirmed_first))
+
+    @property
+    def secret(self) -> str:
+        return str(self.fields["secret"])
+
+    @property
+    def feed_secret(self) -> str:
+        return str(self.fields.get("feed_secret", self.secret))
+
+    @property
+    def sharing(self) -> list[str] | None:
+        """The channels whose signing key is the secret itself. None means all."""
+        return self.fields.get("sharing")
+
+    @property
+    def earlier_queries(self) -> list[dict[str, Any]]:
+        """The _QUERY_FIELDS of each query that the watch had until recently, oldest first."""
+        return list(self.fields.get("earlier_queries", []))
+
+    def with_fields(self, **values: object) -> StoredWatch:
+        """Return a copy in which these fields have these JSON values."""
+        return StoredWatch({**self.fields, **values})
+
+    def with_watch(self, watch: Watch) -> StoredWatch:
+        """Return a copy with the fields of a changed watch. Channels that it adds get signing keys of their own."""
+        sharing = self.fields.get("sharing", self.fields["channels"])
+        return self.with_fields(sharing=sharing, **to_dict(watch))
+
+
+WATCHES = EntryTable[StoredWatch](WATCH_KIND, StoredWatch, lambda stored: stored.fields)  # by name
+_ALERT_ENTRIES = EntryTable[Mapping[str, Any]].of_json(ALERT_KIND)  # states, bulletins and the logs of digests alike
+
+
 def list_watches(index: Index) -> tuple[Watch, ...]:
     """Sorted by name."""
-    return tuple(_load(entry) for entry in index.list_entries(WATCH_KIND))
+    return tuple(stored.watch for stored in WATCHES.read(index).values())
 
 
 def get_watch(index: Index, name: str) -> Watch:
     """Raises UnknownWatch."""
-    return _load(_get_entry(index, name))
+    return _get_stored(index, name).watch
 
 
 def list_earlier_versions(index: Index, watch: Watch) -> list[Watch]:
     """The watch with each query that it had until recently, oldest first."""
-    entry = index.get_entry(WATCH_KIND, watch.name)
-    earlier = entry.value.get("earlier_queries", []) if entry else []
+    stored = WATCHES.get(index, watch.name)
+    earlier = stored.earlier_queries if stored else []
     return [_restore_version(watch, fields) for fields in earlier]
 
 
@@ -49,13 +98,13 @@ def _restore_version(watch: Watch, query_fields: dict[str, Any]) -> Watch:
 
 def get_feed_secret(index: Index, name: str) -> str:
     """The secret from which a watch's current feed URL is derived. Raises UnknownWatch."""
-    value = _get_entry(index, name).value
-    return str(value.get("feed_secret", value["secret"]))
+    return _get_stored(index, name).feed_secret
 
 
 def replace_feed_secret(index: Index, name: str) -> None:
     """Give the feed a new URL. The old one stops working, and the signing keys stay. Raises UnknownWatch."""
-    update_entry(index, WATCH_KIND, name, lambda entry: {**_require(entry, name).value, "feed_secret": new_secret()})
+    if not WATCHES.set_fields(index, name, feed_secret=new_secret()):
+        raise _unknown_watch(name)
 
 
 def signing_keys(index: Index, name: str) -> Callable[[str], str]:
@@ -64,8 +113,8 @@ def signing_keys(index: Index, name: str) -> Callable[[str], str]:
     Each receiver has its own key, so that none can forge messages to another. Only the channels in the stored list
     "sharing" use the watch's secret itself: the first webhook, or all channels if there is no such list.
     """
-    value = _get_entry(index, name).value
-    secret, sharing = str(value["secret"]), value.get("sharing")
+    stored = _get_stored(index, name)
+    secret, sharing = stored.secret, stored.sharing
 
     def key_for(channel: str) -> str:
         if sharing is None or channel in sharing:
@@ -81,12 +130,12 @@ def add_watch(index: Index, watch: Watch) -> str:
 
     Raises BadInput if the watch is invalid or its name is taken.
     """
-    value = to_dict(watch.validated())
-    if len(index.list_entries(WATCH_KIND)) >= MAX_WATCHES:
+    stored = StoredWatch(to_dict(watch.validated()))
+    if len(WATCHES.list_keys(index)) >= MAX_WATCHES:
         raise BadInput(f"the limit of {MAX_WATCHES} watches is reached; remove one first")
     secret = new_secret()
     webhooks = [channel for channel in watch.channels if channel.startswith("http")]
-    if index.put_entry(WATCH_KIND, watch.name, {**value, "sharing": webhooks[:1], "secret": secret}, None) is None:
+    if not WATCHES.add(index, watch.name, stored.with_fields(sharing=webhooks[:1], secret=secret)):
         raise BadInput(
             f"a watch named {watch.name!r} already exists; edit it with `aggregator watch change`, "
             "or choose another name"
@@ -97,16 +146,15 @@ def add_watch(index: Index, watch: Watch) -> str:
 def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Watch:
     """Change anything but the name of a watch, and return the result. Raises UnknownWatch, BadInput."""
 
-    def edit_entry(entry: StoreEntry | None) -> dict[str, Any]:
-        entry = _require(entry, name)
-        value, before = entry.value, _load(entry)
+    def edit_stored(stored: StoredWatch) -> StoredWatch:
+        before = stored.watch
         watch = replace(edit(before), name=name).validated()
         if watch.query != before.query:
             watch = replace(watch, has_old_query=False)
-            value = {**value, "earlier_queries": _add_earlier_query(value.get("earlier_queries", []), before, watch)}
-        return {**value, "sharing": value.get("sharing", value["channels"]), **to_dict(watch)}
+            stored = stored.with_fields(earlier_queries=_add_earlier_query(stored.earlier_queries, before, watch))
+        return stored.with_watch(watch)
 
-    return _load(_require(update_entry(index, WATCH_KIND, name, edit_entry), name))
+    return _require(WATCHES.update(index, name, edit_stored), name).watch
 
 
 def _add_earlier_query(earlier: list[dict[str, Any]], before: Watch, after: Watch) -> list[dict[str, Any]]:
@@ -133,19 +181,19 @@ def resume_watch(index: Index, name: str, now: datetime) -> Watch:
         return replace(watch, is_paused=False, since=now) if watch.is_paused else watch
 
     watch = update_watch(index, name, resume)
-    update_entry(index, ALERT_KIND, name, lambda entry: {**entry.value, "health": []} if entry else None)
+    _ALERT_ENTRIES.set_fields(index, name, health=[])
     return watch
 
 
 def remove_watch(index: Index, name: str) -> None:
     """Also removes its state and bulletins. Whoever has unsubscribed stays unsubscribed. Raises UnknownWatch."""
-    if not remove_entry(index, WATCH_KIND, name):
+    if not WATCHES.delete(index, name):
         raise _unknown_watch(name)
-    for entry in index.list_entries(ALERT_KIND):
+    for entry in _ALERT_ENTRIES.read_versioned(index):
         is_own = entry.key == name or entry.key.startswith((f"{name}/", f"digest:{name}:"))
-        if is_own and not index.delete_entry(ALERT_KIND, entry.key, entry.version):
-            remove_entry(index, ALERT_KIND, entry.key)  # a running check has just written it
-    remove_entry(index, TAG_WAIT_KIND, name)
+        if is_own and not _ALERT_ENTRIES.delete_if_unchanged(index, entry):
+            _ALERT_ENTRIES.delete(index, entry.key)  # a running check has just written it
+    TAG_WAITS.delete(index, name)
     delete_subscriptions(index, name)
 
 
@@ -154,23 +202,14 @@ def unsubscribed_channels(index: Index, watch: Watch) -> tuple[str, ...]:
     return tuple(channel.text for channel in watch.parsed_channels if has_unsubscribed(index, watch.name, channel))
 
 
-def _load(entry: StoreEntry) -> Watch:
-    """Earlier releases stored a mailbox once for each spelling. One that gets the messages is kept."""
-    watch = from_dict(Watch, {"has_old_query": True, **entry.value})
-    if len({channel.lower() for channel in watch.channels}) == len(watch.channels):
-        return watch
-    confirmed_first = sorted(watch.channels, key=lambda channel: channel in watch.unconfirmed)
-    return replace(watch, channels=normalise_channels(confirmed_first))
+def _get_stored(index: Index, name: str) -> StoredWatch:
+    return _require(WATCHES.get(index, name), name)
 
 
-def _get_entry(index: Index, name: str) -> StoreEntry:
-    return _require(index.get_entry(WATCH_KIND, name), name)
-
-
-def _require(entry: StoreEntry | None, name: str) -> StoreEntry:
-    if entry is None:
+def _require(stored: StoredWatch | None, name: str) -> StoredWatch:
+    if stored is None:
         raise _unknown_watch(name)
-    return entry
+    return stored
 
 
 def _unknown_watch(name: str) -> UnknownWatch:

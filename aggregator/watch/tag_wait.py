@@ -9,7 +9,7 @@ from aggregator.errors import AggregatorError
 from aggregator.index import Index
 from aggregator.index.query.nodes import Node
 from aggregator.watch.query.scope import people_in_query
-from aggregator.watch.store import TAG_WAIT_KIND
+from aggregator.watch.store import TAG_WAITS
 
 log = logging.getLogger(__name__)
 MAX_WAIT = timedelta(minutes=30)
@@ -30,16 +30,16 @@ def wait_for_tags(index: Index, finish_tags: FinishTags | None, watch: str, quer
     if finish_tags is None or not people:
         return "current"
     state = finish_tags(people)
-    entry = index.get_entry(TAG_WAIT_KIND, watch)
+    entry = TAG_WAITS.get_versioned(index, watch)
     if state in ("current", "updated"):
         if entry is None:
             return state
-        index.delete_entry(TAG_WAIT_KIND, watch, entry.version)
+        TAG_WAITS.delete_if_unchanged(index, entry)
         return "updated"
     if state == "pending":
         if entry is None:
-            index.put_entry(TAG_WAIT_KIND, watch, {"since": now.isoformat()}, None)
-        since = datetime.fromisoformat(entry.value["since"]) if entry else now
+            TAG_WAITS.add(index, watch, now.isoformat())
+        since = datetime.fromisoformat(entry.record) if entry else now
         if abs(now - since) < MAX_WAIT:  # a wrong clock may have put it into the future
             raise TagsPending("stored stories are still being tagged with its people, so a later run sends it")
     log.warning("the message of %s may lack stories, as their tags are not finished; run `aggregator job retag`", watch)

@@ -16,7 +16,6 @@ from aggregator.index.settling import without_held
 from aggregator.model import Story
 from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.search.sourcing import Coverage, analyse_coverage
-from aggregator.serialization import from_dict
 from aggregator.utils.store.table import EntryTable
 from aggregator.watch.alerts.facts import Fact, extract_facts, news_key, short_id
 from aggregator.watch.alerts.rewrites import find_rewrite
@@ -26,7 +25,6 @@ MAX_FIRST_STORIES, MAX_LAST_STORIES = 20, 60
 CLUSTERS_PER_QUERY = 50
 MUTED = EntryTable[list[str]].of_field("muted", "keys")  # by the name of a watch, the `news_key` of each muted story
 ALL_WATCHES = "*"  # instead of such a name
-SKIPPED_ENTRY = ("skipped", "news")  # kind and key
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +43,9 @@ class SkippedNews:
             return False
         dates = [at for at in (story.published, story.updated) if at]
         return bool(dates) and all(_latest_meaning(at) < self.published_before for at in dates)
+
+
+SKIPPED_NEWS, SKIPPED_KEY = EntryTable.of_dataclass("skipped", SkippedNews), "news"
 
 
 @dataclass(frozen=True)
@@ -103,8 +104,7 @@ class EventLoader:
 
     @cached_property
     def skipped(self) -> SkippedNews | None:
-        entry = self.index.get_entry(*SKIPPED_ENTRY)
-        return from_dict(SkippedNews, entry.value) if entry else None
+        return SKIPPED_NEWS.get(self.index, SKIPPED_KEY)
 
     def prefetch(self, clusters: Collection[str]) -> None:
         """Load the stories of many clusters in few queries. One by one, each would take 3 ms."""
