@@ -1,7 +1,7 @@
 """Liveness and readiness checks, and Prometheus metrics."""
 
 import time
-from typing import Annotated
+from typing import Annotated, Never
 
 from fastapi import APIRouter, Depends, Request
 from starlette.responses import PlainTextResponse, Response
@@ -9,9 +9,11 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from aggregator.errors import AggregatorError
 from aggregator.operations.metrics import CONTENT_TYPE, MetricsExporter, ProcessMetrics
+from aggregator.utils.store.table import EntryTable
 from aggregator.web.requests.dependencies import WholeContext
 
 API = "/api/v1"
+_PROBES = EntryTable[dict[str, Never]].of_json("ready")  # always empty; reading it shows that the index responds
 METRICS_PATH = "/metrics"
 UNMATCHED_ROUTE = "other"  # the metric label of requests that match no route
 NO_STORE = {"Cache-Control": "no-store"}
@@ -33,7 +35,7 @@ async def check_liveness() -> Response:
 def check_readiness(context: WholeContext) -> Response:
     """200 if the index responds and the gazetteer is not empty, otherwise 503 with the reason."""
     try:
-        context.index.get_entry("ready", "asked")
+        _PROBES.has(context.index, "asked")
         people = len(context.gazetteer.entries)
     except AggregatorError as error:
         return PlainTextResponse(f"not ready: {type(error).__name__}\n", 503, headers=NO_STORE)

@@ -13,7 +13,7 @@ from aggregator.index.query.nodes import Everything
 from aggregator.operations.retention import RetentionResult, apply_retention
 from aggregator.pipeline.archive import runs
 from aggregator.pipeline.archive.runs import DONE, INCOMING, QUARANTINE
-from aggregator.web import readers
+from aggregator.utils.store.entries import READER_KIND
 from tests.support.newsroom import BODY, NOON, make_full_story
 from tests.support.stories import unique_body
 
@@ -114,7 +114,7 @@ def test_the_cutoff_is_the_28th_in_a_month_that_is_too_short(
     assert list_remaining_slugs(index) == ["after"]
 
 
-@pytest.mark.parametrize(("kind", "list_name"), [(readers.KIND, "starred"), ("draft", "added")])
+@pytest.mark.parametrize(("kind", "list_name"), [(READER_KIND, "starred"), ("draft", "added")])
 def test_all_stories_of_a_saved_event_are_kept(config: Config, index: Index, kind: str, list_name: str) -> None:
     old = NOON - timedelta(days=300)
     first = make_full_story("first", published=old, fetched=old)

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any, Literal
+from typing import Literal, TypedDict
 
 from aggregator.channels import Channel
 from aggregator.channels.consent import ask_for_consent, get_answer, may_ask_again
 from aggregator.channels.message import NotDelivered
 from aggregator.errors import BadInput
-from aggregator.utils.store.entries import StoreEntry, update_entry
+from aggregator.utils.store.table import EntryTable
 from aggregator.watch import Watch
 from aggregator.web.context import AppContext
 from aggregator.web.requests.api_keys import ApiKey
@@ -19,6 +19,16 @@ DAILY_LIMIT = 20  # of each kind of message, for one key
 MessageKind = Literal["test messages", "confirmation mails"]
 
 
+class DailyCount(TypedDict):
+    """How many messages of one kind a key has sent on a day, which is in ISO 8601."""
+
+    day: str
+    count: int
+
+
+DAILY_COUNTS = EntryTable[DailyCount].of_json(KIND)  # by the name of the key and the kind of message
+
+
 def count_messages(context: AppContext, key: ApiKey, kind: MessageKind, count: int) -> None:
     """Count messages before they are sent. A negative count takes back those that could not be sent.
 
@@ -26,13 +36,13 @@ def count_messages(context: AppContext, key: ApiKey, kind: MessageKind, count: i
     """
     today = context.now().day("today").isoformat()
 
-    def add(entry: StoreEntry | None) -> dict[str, Any]:
-        used = entry.value["count"] if entry and entry.value["day"] == today else 0
+    def add(stored: DailyCount | None) -> DailyCount:
+        used = stored["count"] if stored and stored["day"] == today else 0
         if used + count > DAILY_LIMIT:
             raise BadInput(f"a key can send {DAILY_LIMIT} {kind} a day, and yours has sent {used}; try again tomorrow")
         return {"day": today, "count": max(used + count, 0)}
 
-    update_entry(context.index, KIND, f"{key.name} {kind}", add)
+    DAILY_COUNTS.update_or_create(context.index, f"{key.name} {kind}", add)
 
 
 def with_unconfirmed(context: AppContext, watch: Watch, stored: Watch | None) -> Watch:

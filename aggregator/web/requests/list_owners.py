@@ -1,9 +1,16 @@
 """Says under which entry of the key-value store the lists of a browser or of an API key are."""
 
+from collections.abc import Mapping
 from hashlib import blake2b
+from typing import Any
 
 from aggregator.index import Index
-from aggregator.utils.store.entries import READER_KIND, remove_entry
+from aggregator.utils.store.entries import READER_KIND
+from aggregator.utils.store.table import EntryTable
+
+# By `entry_key`. Besides the lists of a `ReaderState`, an entry has "used", the day of its last change in ISO 8601.
+StoredLists = Mapping[str, Any]
+READER_LISTS = EntryTable[StoredLists].of_json(READER_KIND)
 
 
 def entry_key(token: str) -> str:
@@ -18,4 +25,4 @@ def key_token(key_name: str) -> str:
 
 def delete_key_lists(index: Index, key_name: str) -> None:
     """Delete the lists of the key with this name, if it has any."""
-    remove_entry(index, READER_KIND, entry_key(key_token(key_name)))
+    READER_LISTS.delete(index, entry_key(key_token(key_name)))

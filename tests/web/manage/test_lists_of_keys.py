@@ -6,6 +6,7 @@ from hashlib import blake2b
 import pytest
 
 from aggregator.index import Index
+from aggregator.utils.store.entries import READER_KIND
 from aggregator.web import readers
 from aggregator.web.requests import api_keys
 from tests.support.forms import FormUser
@@ -40,7 +41,7 @@ def sign_out(user: FormUser) -> None:
 def set_old_cookie(user: FormUser, cookie: str, person: str) -> None:
     """As release 0.4.0 stored it."""
     key = blake2b(cookie.encode(), digest_size=16).hexdigest()
-    user.index.put_entry(readers.KIND, key, {"follows": [person], "used": "2026-11-20"}, None)
+    user.index.put_entry(READER_KIND, key, {"follows": [person], "used": "2026-11-20"}, None)
     user.client.cookies.set(readers.COOKIE, cookie)
 
 
@@ -91,7 +92,7 @@ def test_the_lists_of_a_key_never_expire_and_end_with_it(desk: FormUser) -> None
     follow(desk, ODALYS.id)
     assert readers.delete_expired(desk.index, date(2030, 1, 1)) == 0
     api_keys.revoke(desk.index, "ada")
-    assert desk.index.list_entries(readers.KIND) == ()
+    assert desk.index.list_entries(READER_KIND) == ()
 
 
 def test_a_new_key_does_not_get_the_lists_that_an_earlier_release_kept_of_a_revoked_one(desk: FormUser) -> None:
@@ -113,7 +114,7 @@ def test_a_form_is_refused_unless_it_was_shown_to_its_sender(desk: FormUser) -> 
     desk.press(shown_to_ada, "Follow", 403)
     desk.sign_in(name="bo")
     desk.press(shown_to_ada, "Follow", 403)
-    assert desk.index.list_entries(readers.KIND) == ()
+    assert desk.index.list_entries(READER_KIND) == ()
 
 
 def test_each_form_for_the_lists_has_the_token_of_its_session(desk: FormUser) -> None:
