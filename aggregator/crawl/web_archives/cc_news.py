@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from hashlib import sha256
 from io import BufferedReader
-from typing import Any
+from typing import TypedDict, cast
 
 from aggregator.config import Config
 from aggregator.errors import BadInput
@@ -20,13 +20,21 @@ from aggregator.utils.store.table import EntryTable
 SERVER = "https://data.commoncrawl.org"
 FIRST_MONTH = "2016-08"
 MAX_LIST_BYTES = 1 << 20  # a month has about 600 files
-# The progress of a month: "last_file" was imported with all earlier files, and "files" names the other imported ones.
-PROGRESS = EntryTable[dict[str, Any]]("cc-news", lambda stored: {**_NO_PROGRESS, **stored}, dict)
-_NO_PROGRESS: dict[str, Any] = {"last_file": "", "files": []}
 # Common Crawl answers "503 Slow Down" for hours when it is busy. With the default DOWNLOAD_DELAY, this waits a day.
 RETRIES = RetryPolicy(max_attempts=150, max_pause_s=600.0, is_host_known=True)
 _MONTH = re.compile(r"\d{4}-(?:0[1-9]|1[0-2])")
 _PATH = re.compile(r"crawl-data/CC-NEWS/\d{4}/\d\d/[\w.-]+\.warc\.gz", re.ASCII)
+
+
+class MonthProgress(TypedDict):
+    """last_file: it was imported with all earlier files of its month. files: the names of the other imported ones."""
+
+    last_file: str
+    files: list[str]
+
+
+_NO_PROGRESS = MonthProgress(last_file="", files=[])
+PROGRESS = EntryTable[MonthProgress]("cc-news", lambda stored: cast("MonthProgress", {**_NO_PROGRESS, **stored}), dict)
 
 
 class CcNewsMonth:
@@ -79,7 +87,7 @@ class CcNewsMonth:
     def mark_file_imported(self, store: KeyValueStore, url: str) -> None:
         """Record that this one file need not be read again."""
 
-        def add_file(progress: dict[str, Any]) -> dict[str, Any]:
+        def add_file(progress: MonthProgress) -> MonthProgress:
             return {**progress, "files": sorted({*progress["files"], _file_name(url)})}
 
         PROGRESS.update(store, self._key, add_file, _NO_PROGRESS)
