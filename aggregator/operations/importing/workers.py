@@ -8,7 +8,8 @@ from dataclasses import dataclass, replace
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.model import Story
-from aggregator.operations.importing.records import NO_BODY, ExportedState, RawBody, mark_borrowed_section
+from aggregator.operations.importing.records import ExportedState, mark_borrowed_section
+from aggregator.operations.importing.repairs import NO_BODY, RawBody
 from aggregator.pipeline.workers.pool import ReaderPool
 
 RECORDS_WITHOUT_WORKERS = 200  # starting the workers costs as much as analysing a hundred stories
