@@ -13,7 +13,7 @@ from aggregator.digest.building.untagged import add_untagged
 from aggregator.digest.building.updates import update_edition
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.editing.applying import apply_stored_edits, find_edits, trim_since_midnight
-from aggregator.digest.selection import Backlog, DayStories, people_query
+from aggregator.digest.selection import Backlog, DayStories, SeveralDays, people_query
 from aggregator.digest.series import Series
 from aggregator.digest.storage import DigestStore, StoredDigest
 from aggregator.index import Index
@@ -37,14 +37,16 @@ class DigestComposer:
     clock: Clock
     get_gazetteer: Callable[[], Gazetteer]
 
-    def compose(self, day: date, *, backlog: Backlog | None = None, only: Collection[str] = ()) -> StoredDigest:
+    def compose(
+        self, day: date, *, several_days: SeveralDays | None = None, only: Collection[str] = ()
+    ) -> StoredDigest:
         """Compose a digest of the stories that no other one has reported. It has no edits, and is not stored.
 
-        backlog: makes the digest cover several days.
+        several_days: makes the digest cover several days.
         only: limits it to these ids, which this digest had when another machine composed it.
         """
-        store = self.series.inherit_records(self.index, self.store, backlog.first_day if backlog else day)
-        stories = gather_unreported(self.index, store, day, self.clock, self.series.parse_query(), backlog)
+        store = self.series.inherit_records(self.index, self.store, several_days.first_day if several_days else day)
+        stories = gather_unreported(self.index, store, day, self.clock, self.series.parse_query(), several_days)
         stories = replace(stories, chosen=self.series.list_chosen())
         if stories.wants_every_story(self.config.digest_events):
             stories = add_untagged(self.index, stories, self.get_gazetteer())
@@ -89,7 +91,7 @@ class DigestComposer:
         if first is last:
             return last
         ids = frozenset(id for digest in digests for id in digest.told)
-        combined = self.compose(last.day, backlog=Backlog(first.day, ids))
+        combined = self.compose(last.day, several_days=Backlog(first.day, ids))
         return apply_stored_edits(self.index, combined.edition, self.clock)
 
     def prepare_for_sending(self, edition: Edition) -> Edition:

@@ -9,7 +9,7 @@ from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest.building.updates import update_edition
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.editing.applying import apply_edits, find_edits
-from aggregator.digest.selection import NEWS, Backlog, DayStories, TopEvents, gather, period_query
+from aggregator.digest.selection import NEWS, DayStories, ExportedDays, SeveralDays, TopEvents, gather, period_query
 from aggregator.digest.service import DigestService
 from aggregator.index import Search
 from aggregator.index.base import MAX_BUCKETS, Index
@@ -39,7 +39,7 @@ def compose_top_events(
     composer, max_events = digests.composer, digests.config.digest_events
     reader = composer.make_reader(followed)
     leading = find_top_events(digests.index, day, digests.clock, reader, first_day, max_events=max_events)
-    stories = _gather(digests, day, leading, Backlog(first_day) if first_day else None)
+    stories = _gather(digests, day, leading, ExportedDays(first_day) if first_day else None)
     edition = composer.build_edition(stories, reader, with_sections=False)
     if first_day:
         edition = _count_all_stories(digests, edition)
@@ -47,10 +47,10 @@ def compose_top_events(
 
 
 def _gather(
-    digests: DigestService, day: date, leading: TopEvents | None = None, backlog: Backlog | None = None
+    digests: DigestService, day: date, leading: TopEvents | None = None, several_days: SeveralDays | None = None
 ) -> DayStories:
-    shown = digests.store.shown_before(backlog.first_day if backlog else day)
-    return replace(gather(digests.index, day, digests.clock, leading=leading, backlog=backlog), shown=shown)
+    shown = digests.store.shown_before(several_days.first_day if several_days else day)
+    return replace(gather(digests.index, day, digests.clock, leading=leading, several_days=several_days), shown=shown)
 
 
 def _count_all_stories(digests: DigestService, edition: Edition) -> Edition:

@@ -19,7 +19,7 @@ from aggregator.digest.building.unread_outlets import note_unread_outlets
 from aggregator.digest.contents.changes import find_changes
 from aggregator.digest.contents.edition import Edition
 from aggregator.digest.memory import MAX_DAYS, told_ids
-from aggregator.digest.selection import EVERYTHING, LATE_DAYS, Backlog, DayStories, gather
+from aggregator.digest.selection import EVERYTHING, LATE_DAYS, DayStories, SeveralDays, gather
 from aggregator.digest.storage import DigestStore
 from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
@@ -91,7 +91,7 @@ def compose(
         newcomers=new_names,
         watch=gathered.watch,
         watched=selection.watched,
-        first_day=gathered.backlog.first_day if gathered.backlog else None,
+        first_day=gathered.several_days.first_day if gathered.several_days else None,
         is_export=gathered.is_export,
     )
     if gathered.chosen:
@@ -124,17 +124,24 @@ def _list_usual_leads(index: Index, day: DayStories, reader: ReaderProfile, max_
 
 
 def gather_unreported(
-    index: Index, store: DigestStore, day: date, clock: Clock, query: Node = EVERYTHING, backlog: Backlog | None = None
+    index: Index,
+    store: DigestStore,
+    day: date,
+    clock: Clock,
+    query: Node = EVERYTHING,
+    several_days: SeveralDays | None = None,
 ) -> DayStories:
     """Load the stories for a day's digest, without those of the store's other digests.
 
-    query: the query of the store's watch. backlog: makes the digest cover several days.
+    query: the query of the store's watch. several_days: makes the digest cover several days.
     """
     watch = store.watch[0] if store.watch else ""
     reported = store.reported_around(day)
-    load = partial(gather, index, day, clock, store.people, reported, watch=watch, query=query, backlog=backlog)
+    load = partial(
+        gather, index, day, clock, store.people, reported, watch=watch, query=query, several_days=several_days
+    )
     gathered = _without_sent_redated(_gather_settled(index, load), store)
-    return replace(gathered, shown=store.shown_before(backlog.first_day if backlog else day))
+    return replace(gathered, shown=store.shown_before(several_days.first_day if several_days else day))
 
 
 def _without_sent_redated(gathered: DayStories, store: DigestStore) -> DayStories:
@@ -143,7 +150,7 @@ def _without_sent_redated(gathered: DayStories, store: DigestStore) -> DayStorie
     Otherwise they would return as late stories, once that digest is more than LATE_DAYS ago.
     """
     redated_ids = {each.id for each in (*gathered.stories, *gathered.duplicates) if each.published_source == EDITOR}
-    if not redated_ids or gathered.backlog:
+    if not redated_ids or gathered.several_days:
         return gathered
     records = store.load_records([gathered.day - timedelta(days=ago) for ago in range(LATE_DAYS + 1, MAX_DAYS)])
     sent_ids = {*redated_ids.intersection(told_ids(ids)) for ids in records.values()}

@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.digest import Edition, compose, gather, render
-from aggregator.digest.selection import Backlog
+from aggregator.digest.selection import ExportedDays
 from aggregator.index import Index
 from aggregator.model import Evidence
 from aggregator.web.context import AppContext
@@ -35,7 +35,7 @@ def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
 
 
 def compose_since(index: Index, first: int, *people: str) -> Edition:
-    stories = gather(index, date(2026, 11, 19), NOW, people, backlog=Backlog(date(2026, 11, first)))
+    stories = gather(index, date(2026, 11, 19), NOW, people, several_days=ExportedDays(date(2026, 11, first)))
     return compose(index, stories, per_person=3)
 
 
