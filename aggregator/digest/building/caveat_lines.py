@@ -11,7 +11,7 @@ from aggregator.model import Story
 from aggregator.revisions.notes import find_notes
 from aggregator.search.ranking.caveats import CORRECTION_HEADING, Caveat, Caveats
 from aggregator.search.sourcing.shown_labels import PLAIN_HEADING
-from aggregator.search.turns.aftermaths import only_denies
+from aggregator.search.turns import only_denies
 from aggregator.utils.printable import comparison_key
 
 ShownStory = DigestEntry | BriefEvent | StoryLink  # each has the id and the title of a story

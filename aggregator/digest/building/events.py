@@ -42,7 +42,7 @@ from aggregator.search.ranking.variety import Slot, line_up
 from aggregator.search.sites import add_stored_publishers, load_outlets
 from aggregator.search.sourcing import Coverage, TimelineEntry, analyse_coverage
 from aggregator.search.sourcing.denials import is_denial
-from aggregator.search.turns.overtaking import takes_news_back
+from aggregator.search.turns import takes_news_back
 
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MIN_WEIGHT = 0.6  # more than one outlet's column or story about nobody, so that a slow day gets a short digest

@@ -8,8 +8,7 @@ from aggregator.model import HEADLINE, Story
 from aggregator.search.headlines.clarity import topic_words
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.sourcing.denials import is_denial
-from aggregator.search.turns import may_turn
-from aggregator.search.turns.developments import MIN_DELAY
+from aggregator.search.turns import MIN_DELAY, may_turn
 
 
 def choose_lead(stories: Sequence[Story], language: str) -> Story:

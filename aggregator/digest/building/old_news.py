@@ -10,9 +10,7 @@ from aggregator.search.event_stories import group_by_event
 from aggregator.search.headlines.news import MAJOR_HAPPENINGS, is_major_in_english, is_major_news
 from aggregator.search.ranking.events import WeightedEvent
 from aggregator.search.sourcing.denials import is_denial
-from aggregator.search.turns import NewsTurn, find_turn
-from aggregator.search.turns.developments import find_next_step, list_steps
-from aggregator.search.turns.doubts import find_new_doubt
+from aggregator.search.turns import NewsTurn, find_new_doubt, find_next_step, find_turn, list_steps
 
 # Besides a turn by `find_turn`, these developments bring an event back if no shown story has reported them yet.
 TURNS = MAJOR_HAPPENINGS | {"health", "denied", "reversal", "confirmation"}

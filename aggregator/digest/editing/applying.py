@@ -17,7 +17,7 @@ from aggregator.index.base import Index
 from aggregator.index.query.nodes import Exact
 from aggregator.model import Story
 from aggregator.search.sites import add_publishers, load_site_names
-from aggregator.search.turns.overtaking import takes_news_back
+from aggregator.search.turns import takes_news_back
 from aggregator.utils.days import Clock, days_between
 
 MAX_STORIES = 60  # an edited event is composed from this many of its latest stories

@@ -15,9 +15,7 @@ from aggregator.model import Story
 from aggregator.revisions.marks import story_marks
 from aggregator.search.event_stories import NOT_WITHDRAWN, group_by_event, in_order, run_searches
 from aggregator.search.ranking.caveats import NO_CAVEATS, Caveats, find_caveats
-from aggregator.search.turns import is_grave_reversal
-from aggregator.search.turns.aftermaths import AftermathReader, match_outcome_words
-from aggregator.search.turns.death_turns import read_death_turns
+from aggregator.search.turns import AftermathReader, is_grave_reversal, match_outcome_words, read_death_turns
 
 MAX_DENIALS = 100  # the newest that are read for one page of events
 MAX_LATER_STORIES = 60  # the same for later stories, and for those that have the words of an outcome

@@ -18,7 +18,7 @@ from aggregator.search.ranking.short_headlines import find_short_major_news
 from aggregator.search.ranking.titles import best_title
 from aggregator.search.sourcing.citations import latest_denial
 from aggregator.search.sourcing.denials import denies
-from aggregator.search.turns.developments import find_development, follow_outlet, is_side_story
+from aggregator.search.turns import find_development, follow_outlet, is_side_story
 
 MIN_HAPPENING_SHARE = 1 / 3  # of an event's stories
 MAX_PEOPLE = 20

@@ -7,9 +7,7 @@ from aggregator.model import Story
 from aggregator.people.whose_news import list_headline_people
 from aggregator.search.headlines.member import Member
 from aggregator.search.ranking.describe import choose_headline
-from aggregator.search.turns import may_turn
-from aggregator.search.turns.developments import find_development, is_provisional
-from aggregator.search.turns.doubts import choose_later_story, is_negative
+from aggregator.search.turns import choose_later_story, find_development, is_negative, is_provisional, may_turn
 
 
 def find_latest(shown: Story, stories: Sequence[Story], zone: ZoneInfo, main_id: str | None = None) -> Story | None:

@@ -9,7 +9,7 @@ from aggregator.happenings.news import news_happenings, title_mentions
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Story
 from aggregator.search.headlines.clarity import TEASER_PENALTY, clarity, opens_with_question, rate_centrality
-from aggregator.search.turns.developments import find_overtaken
+from aggregator.search.turns import find_overtaken
 
 # In a thread, a headline scores up to 1 for its subject, 1 for its happenings and 1 for the outlets of its event, and
 # more for words that the others share.

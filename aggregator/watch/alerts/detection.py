@@ -15,7 +15,7 @@ from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.people import prefer_naming
 from aggregator.search.ranking.weight import news_weight
 from aggregator.search.sourcing.denials import is_denial
-from aggregator.search.turns.doubts import list_doubts
+from aggregator.search.turns import list_doubts
 from aggregator.watch.alerts.building import (
     MAX_PEOPLE,
     MAX_TEXT_CHARS,

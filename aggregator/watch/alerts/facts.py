@@ -22,8 +22,7 @@ from aggregator.search.headlines.news import MAJOR_HAPPENINGS
 from aggregator.search.headlines.wording import has_wording
 from aggregator.search.sourcing import Coverage, TimelineEntry
 from aggregator.search.sourcing.citations import group_citations
-from aggregator.search.turns.developments import find_first_reversal, reverses_own_report
-from aggregator.search.turns.first_statements import states_first
+from aggregator.search.turns import find_first_reversal, reverses_own_report, states_first
 from aggregator.watch.alerts.rewrites import find_rewrite, news_time
 
 REPORT = "report:"  # the key prefix of a new headline. It is recognised by its story, unless that was rewritten.

@@ -8,9 +8,7 @@ from aggregator.digest.contents.items import StoryLink
 from aggregator.index.query.nodes import Between, all_of
 from aggregator.model import Story
 from aggregator.search.headlines.news import GRAVE_HAPPENINGS, is_major_in_english
-from aggregator.search.turns import NewsTurn, may_turn, refutes_grave_news
-from aggregator.search.turns.death_turns import scan_death_turns
-from aggregator.search.turns.doubts import find_doubt, find_new_doubt
+from aggregator.search.turns import NewsTurn, find_doubt, find_new_doubt, may_turn, refutes_grave_news, scan_death_turns
 from aggregator.watch.alerts.building import build_alert
 from aggregator.watch.alerts.event_loader import AnalysedEvent, EventLoader
 from aggregator.watch.alerts.facts import headline_fact, short_id

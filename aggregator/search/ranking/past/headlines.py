@@ -11,7 +11,7 @@ from aggregator.search.headlines.news import is_filler, is_major_in_english
 from aggregator.search.headlines.wording import has_wording
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.ranking.people import prefer_naming
-from aggregator.search.turns.aftermaths import judge_aftermath
+from aggregator.search.turns import judge_aftermath
 
 PEAK = timedelta(hours=24)
 MIN_PEAK_SHARE = 0.75  # of the outlets of the busiest day; a follow-up may have one more than the news itself

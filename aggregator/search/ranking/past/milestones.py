@@ -13,8 +13,14 @@ from aggregator.search.headlines.news import MAJOR_HAPPENINGS, headline_names, i
 from aggregator.search.ranking.events import RankingCriteria
 from aggregator.search.ranking.past.events import PastEvent, PeriodEvents
 from aggregator.search.ranking.weight import SIDE_MENTION_FACTOR, story_value
-from aggregator.search.turns import is_taken_back_by, may_turn
-from aggregator.search.turns.aftermaths import Aftermath, AftermathReader, first_reports, match_quotable
+from aggregator.search.turns import (
+    Aftermath,
+    AftermathReader,
+    first_reports,
+    is_taken_back_by,
+    match_quotable,
+    may_turn,
+)
 
 MAX_MAIN_EVENTS = 14
 MAX_WITH_SMALL_TALK = 10  # with this many lines, a lone story needs a happening

@@ -12,7 +12,7 @@ from aggregator.search.ranking.past.headlines import choose_main_headline, find_
 from aggregator.search.ranking.past.order import asked_people
 from aggregator.search.ranking.people import prefer_naming
 from aggregator.search.ranking.reader import is_foreign
-from aggregator.search.turns.aftermaths import match_quotable
+from aggregator.search.turns import match_quotable
 from aggregator.web.context import AppContext
 from aggregator.web.views.events.clusters import CLUSTER_TTL_S, cluster_summaries
 
