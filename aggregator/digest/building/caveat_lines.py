@@ -12,7 +12,7 @@ from aggregator.revisions.notes import find_notes
 from aggregator.search.ranking.caveats import CORRECTION_HEADING, Caveat, Caveats
 from aggregator.search.sourcing.shown_labels import PLAIN_HEADING
 from aggregator.search.turns import only_denies
-from aggregator.utils.printable import comparison_key
+from aggregator.utils.printable import comparison_key, sanitize
 
 ShownStory = DigestEntry | BriefEvent | StoryLink  # each has the id and the title of a story
 
@@ -52,7 +52,7 @@ def _convert(caveat: Caveat, headline: ShownStory, shown: Story, story: Story) -
         case "note" if caveat.heading == CORRECTION_HEADING:
             return _build_line(headline, "corrected", story, caveat.at, caveat.text)
         case "note":
-            return _build_line(headline, "note", story, caveat.at, caveat.text, is_plain=_is_aside(story))
+            return _build_line(headline, "note", story, caveat.at, caveat.text, is_plain=_is_aside(caveat, story))
         case "denial":
             quote = quote_story(story)  # None if the sentence is too long
             sentence = quote.sentence if quote else ""
@@ -64,9 +64,9 @@ def _convert(caveat: Caveat, headline: ShownStory, shown: Story, story: Story) -
     return _build_line(headline, "later", story, at)
 
 
-def _is_aside(story: Story) -> bool:
-    """Return whether the note of a story, apart from any correction, is a mere "Update" line or the like."""
-    return any(not note.is_about_article for note in find_notes(story))
+def _is_aside(caveat: Caveat, story: Story) -> bool:
+    """Return whether a quoted note of a story is a mere "Update" line or the like."""
+    return any(sanitize(note.text) == caveat.text and not note.is_about_article for note in find_notes(story))
 
 
 def _build_line(

@@ -123,3 +123,10 @@ def test_an_outlet_that_has_retracted_its_story_is_not_called_first(index, outle
     edition = update(index, replace(edition, events=(event,)), FIRST, retracted)
     assert (f"first at {outlet}" in render(edition, "text")) == is_credited
     assert (f"{outlet} had it first" in render(edition, "atom")) == is_credited
+
+
+def test_an_update_line_does_not_let_a_headline_with_a_note_into_the_subject(index):
+    notes = ("Editor’s note: This article fell short of our standards.", "Update: The fundraiser has since ended.")
+    edition = update(index, compose_digest(index, FIRST), edit(FIRST, body="\n\n".join((FIRST.body, *notes))))
+    assert [line.is_objection for line in edition.events[0].updates] == [True, False]
+    assert headline(edition) != CLAIM
