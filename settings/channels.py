@@ -8,7 +8,7 @@ MAIL_PASSWORD = ""  # SMTP password. Prefer the environment variable to this fil
 # A command that prints an OAuth 2 access token, which replaces the password. It runs without a shell.
 MAIL_TOKEN_COMMAND = ""
 MAIL_TOKEN_FILE = ""  # A file with an OAuth 2 access token, which another program keeps current.
-MAIL_FROM = ""  # Sender address. Unsubscribe requests go here.
+MAIL_FROM = ""  # Sender address. Without WEB_ADDRESS, requests to unsubscribe go here.
 MAIL_CA_CERTS = ""  # CA bundle for verifying the mail server. If empty, the system's certificates are used.
 # A mail address that is entered in the browser gets no alerts or digests until its owner confirms it. Addresses in
 # these domains, such as your company's, need no confirmation.
