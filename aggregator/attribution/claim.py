@@ -13,7 +13,11 @@ SENTENCES_AFTER = 2  # sentences after a claim that may deny or confirm it
 
 
 def find_claim(around: Surroundings, cue: Cue) -> Span:
-    """The quotation beside the cue; failing that, the one that a colon introduces; failing that, the sentence."""
+    """Return the span of the claim that is credited to the outlet.
+
+    That is the quotation nearest to the cue. If the sentence has none, it is the quotation or sentence that its
+    closing colon introduces, or else the sentence itself.
+    """
     passage, sentence = around.passage, around.sentence
     quotations = [
         span
@@ -30,7 +34,7 @@ def find_claim(around: Surroundings, cue: Cue) -> Span:
 
 
 def _is_speech(passage: Passage, span: Span) -> bool:
-    """Whether a quotation is longer than a word or a title."""
+    """Return whether a quotation has more than two words, and so is probably speech and not a term or a title."""
     return len(passage.original[span.start : span.end].split()) > 2
 
 
@@ -44,7 +48,7 @@ def _strip_span(passage: Passage, span: Span) -> Span:
 
 
 def find_stance(around: Surroundings, cue: Cue, others: tuple[Span, ...]) -> Stance | None:
-    """Whether the story denies or confirms the claim, in its sentence or right after it.
+    """Return "denied" or "confirmed" if the claim's sentence or the text right after it says so, or else None.
 
     others: where other outlets are named. After the next one, the text is about that outlet's claim.
     """
@@ -67,7 +71,10 @@ def find_stance(around: Surroundings, cue: Cue, others: tuple[Span, ...]) -> Sta
 
 
 def _outlet_denies(around: Surroundings, cue: Cue) -> bool:
-    """Whether the outlet itself denies something: "Gossip Cop debunked it", "her rep denied it to People"."""
+    """Return whether the denial comes from the outlet itself, or from a representative who speaks to it.
+
+    Examples are "Gossip Cop debunked it" and "her rep denied it to People".
+    """
     text, sentence = around.passage.original, around.sentence
     if cue.how in ("told", "interview"):
         return bool(speakers.REPRESENTATIVE.search(text, sentence.start, sentence.end)) and _has_unnegated_match(

@@ -51,13 +51,13 @@ class Surroundings:
         return self.before[-1:] in tuple("\"“‘'") and self.after[:1] in tuple("\"”’'")
 
     def left(self, how: How, pattern: re.Pattern[str]) -> Cue | None:
-        """The cue that ends right before the name."""
+        """Return a cue if the pattern matches the text right before the outlet's name, or else None."""
         if match := pattern.search(self.before):
             return Cue(how, self.first + match.start(), self.first + len(match[0].rstrip()) + match.start())
         return None
 
     def right(self, how: How, pattern: re.Pattern[str]) -> Cue | None:
-        """The cue that begins right after the name."""
+        """Return a cue if the pattern matches the text right after the outlet's name, or else None."""
         if match := pattern.match(self.after):
             gap = _BETWEEN_NAME_AND_VERB.match(match[0])
             start = gap.end() if gap and gap.end() < len(match[0]) else 0
@@ -66,7 +66,7 @@ class Surroundings:
 
 
 def find_cue(passage: Passage, sighting: Sighting) -> Cue | None:
-    """The words that credit the outlet. None if the story only mentions it."""
+    """Return the words that credit the outlet, or None if the story only mentions it."""
     around = Surroundings(passage, sighting)
     if sighting.is_post:
         return Cue("post", sighting.start, sighting.end)
@@ -89,7 +89,10 @@ def find_cue(passage: Passage, sighting: Sighting) -> Cue | None:
 
 
 def _is_part_of_a_name(around: Surroundings) -> bool:
-    """Whether the name continues as another, longer name. A clear name of two words does not need this check."""
+    """Return whether the outlet's name is only the beginning of another, longer name.
+
+    An unambiguous name of two words is not treated so if words that clearly credit it come before it.
+    """
     sighting = around.sighting
     name = around.passage.original[sighting.start : sighting.end]
     is_unambiguous = not sighting.need and (_NAME_SEPARATOR.search(name) or around.after[:1] in ("'", "’"))
@@ -98,7 +101,7 @@ def _is_part_of_a_name(around: Surroundings) -> bool:
 
 
 def _is_in_quotation(around: Surroundings) -> bool:
-    """Whether the name is inside a longer quotation, so that the story does not credit it itself."""
+    """Return whether the name is inside a longer quotation, so that the story does not credit it itself."""
     sighting = around.sighting
     quotation = around.passage.quotation(sighting.start, sighting.end)
     return (
@@ -108,7 +111,7 @@ def _is_in_quotation(around: Surroundings) -> bool:
 
 
 def _find_speech_cue(around: Surroundings, need: str) -> Cue | None:
-    """The cue for somebody who speaks to the outlet, or for "according to" it."""
+    """Return the cue which says that somebody speaks to the outlet, or "according to" it, or else None."""
     cue = around.left("according", credits.ACCORDING)
     if cue and (need == "noun" or _is_company(around)) and non_credits.BY_MEANS_OF.search(around.before):
         return None
@@ -125,7 +128,10 @@ def _find_speech_cue(around: Surroundings, need: str) -> Cue | None:
 
 
 def _find_on_air_cue(around: Surroundings) -> Cue | None:
-    """The cue for somebody who speaks on a station or in a programme, as opposed to a remark on what it shows."""
+    """Return the cue which says that somebody speaks on a station or in a programme, or else None.
+
+    A mere remark on what the station shows is not such a cue.
+    """
     cue = around.left("interview", credits.ON_AIR)
     if cue is None or not words.SPEAKS.search(around.before + around.after):
         return None
@@ -135,7 +141,7 @@ def _find_on_air_cue(around: Surroundings) -> Cue | None:
 
 
 def _somebody_speaks(around: Surroundings) -> bool:
-    """Whether the sentence says that somebody speaks, or the next one begins with a quotation."""
+    """Return whether the sentence says that somebody speaks, or the next one begins with a quotation."""
     passage, sentence = around.passage, around.sentence
     if words.SPEAKS.search(passage.original, sentence.start, sentence.end):
         return True
@@ -144,9 +150,9 @@ def _somebody_speaks(around: Surroundings) -> bool:
 
 
 def _find_report_cue(around: Surroundings, need: str) -> Cue | None:
-    """The cue for an outlet that reports something.
+    """Return the cue which says that the outlet reports something, or None if there is none.
 
-    At the beginning of a sentence, a name that is also a word needs clear words.
+    At the beginning of a sentence, a name that is also an ordinary word needs an unambiguous cue.
     """
     if need == "word" and around.is_quoted:
         return None
@@ -165,10 +171,10 @@ def _find_report_cue(around: Surroundings, need: str) -> Cue | None:
 
 
 def _find_verb_cue(around: Surroundings, match: re.Match[str]) -> Cue | None:
-    """The cue for a verb after the name.
+    """Return the cue for the verb that follows the outlet's name, or None if that verb does not credit it.
 
-    A broadcaster may also speak as a company, and somebody who works for an outlet as a private person. An outlet that
-    asks questions lets somebody else speak.
+    A broadcaster may also speak as a company, and an outlet's employee as a private person, so they need a verb of
+    news reporting. A verb of asking gives an interview cue, because somebody else then speaks.
     """
     verb = " ".join(match["verb"].split())
     if (_is_company(around) or match["employee"]) and verb.lower() not in credits.NEWS_VERBS:
@@ -183,7 +189,10 @@ def _is_company(around: Surroundings) -> bool:
 
 
 def _check_passive_cue(around: Surroundings, cue: Cue) -> Cue | None:
-    """The cue for "reported by" or "obtained by". What is only "seen" or "shared" counts if it is a document."""
+    """Check a passive cue such as "reported by" or "obtained by", and return the cue to use, or None to reject it.
+
+    Something that was only "seen" or "shared" counts only if it is a document.
+    """
     verb = around.passage.original[cue.start : cue.end]
     if not credits.OBTAINED.search(verb):
         return None if _is_company(around) and credits.ANNOUNCED.match(verb) else cue
@@ -202,7 +211,7 @@ def _find_unlisted_cue(around: Surroundings) -> Cue | None:
 
 
 def _is_boilerplate(around: Surroundings) -> bool:
-    """Whether the name is part of a URL or handle, a request to readers, or a picture credit."""
+    """Return whether the name is part of a URL or handle, a request to readers, or a picture credit."""
     text, sighting = around.passage.original, around.sighting
     before, after = text[max(0, sighting.start - 1) : sighting.start], text[sighting.end : sighting.end + 1]
     if before in _BEFORE_URL_PART or after in _AFTER_URL_PART:
@@ -212,7 +221,7 @@ def _is_boilerplate(around: Surroundings) -> bool:
 
 
 def _find_post_cue(around: Surroundings) -> Cue | None:
-    """The cue for a post on a platform."""
+    """Return the cue which says that somebody posted on this social media platform, or None if there is none."""
     if around.sighting.need and not posts.PLAINLY_ON.search(around.before):
         return None
     if cue := around.right("post", posts.USER_WRITES):
@@ -229,7 +238,7 @@ def _find_post_cue(around: Surroundings) -> Cue | None:
 
 
 def find_headline_cue(passage: Passage, sighting: Sighting) -> Cue | None:
-    """The cue of a name before the colon of a headline, or in brackets at its end."""
+    """Return a cue if the outlet's name opens a headline before a colon or ends it in brackets, or else None."""
     before, after = passage.original[: sighting.start], passage.original[sighting.end :]
     if not sighting.outlet.id or sighting.need == "noun":  # "Insider: She Is Happy" means somebody
         return None
@@ -241,6 +250,6 @@ def find_headline_cue(passage: Passage, sighting: Sighting) -> Cue | None:
 
 
 def are_listed_together(passage: Passage, first: Sighting, second: Sighting) -> bool:
-    """Whether two names are listed together, as in "PEOPLE and the Daily Mail"."""
+    """Return whether two names are listed together, as in "PEOPLE and the Daily Mail"."""
     gap = passage.original[first.end : second.start]
     return bool(names.TOGETHER.fullmatch(gap))

@@ -45,7 +45,7 @@ def _read_id(line: Line) -> str | int:
 
 
 def _credit_fields(credit: Attribution) -> dict[str, Any]:
-    """The attribution as JSON values. The body is called "text", as in the input."""
+    """Return the attribution as a dict of JSON values. The body is called "text", as in the input."""
     return to_dict(credit) | {"field": "title" if credit.field == "title" else "text"}
 
 

@@ -64,7 +64,7 @@ class Outlets:
 
     @classmethod
     def of(cls, outlets: Iterable[Outlet]) -> Outlets:
-        """A table of these outlets. Raises BadGazetteer if two have the same id, name or domain."""
+        """Build a table of these outlets. Raises BadGazetteer if two have the same id, name or domain."""
         entries: dict[str, Outlet] = {}
         owners: dict[str, Outlet] = {}
         for outlet in outlets:
@@ -90,14 +90,14 @@ class Outlets:
         return by_key
 
     def find_id(self, name: str) -> str | None:
-        """The id of the outlet with this name or id. None if there is none."""
+        """Return the id of the outlet with this name or id, or None if there is none."""
         if name.lower() in self.entries:
             return name.lower()
         entry = self.names.get(key(name))
         return entry[0].id if entry else None
 
     def find_by_url(self, url: str) -> Outlet | None:
-        """The outlet that publishes at this URL, by its host or a parent domain. None if there is none."""
+        """Return the outlet that owns this URL's host or one of its parent domains, or None if there is none."""
         parts = (urlsplit(url).hostname or "").split(".")
         for first in range(len(parts) - 1):
             if (outlet := self._domains.get(".".join(parts[first:]))) is not None:
@@ -111,12 +111,15 @@ class Outlets:
 
 @cache
 def load(folder: Path = DATA) -> Outlets:
-    """The shipped outlets, read once. Raises BadGazetteer if a file cannot be read, or contradicts another."""
+    """Load the table of outlets from the CSV files in a folder, by default those that ship with the program.
+
+    The files are read only once. Raises BadGazetteer if a file cannot be read, or contradicts another.
+    """
     return Outlets.of(outlet for path in sorted(folder.glob("*.csv")) for outlet in read_outlets(path))
 
 
 def read_outlets(path: Path) -> Iterator[Outlet]:
-    """The outlets of one CSV file. Raises BadGazetteer at the first row that cannot be read."""
+    """Yield the outlets of one CSV file. Raises BadGazetteer at the first row that cannot be read."""
     with path.open(encoding="utf-8", newline="") as lines:
         reader = csv.DictReader(lines)
         if tuple(reader.fieldnames or ()) != COLUMNS:

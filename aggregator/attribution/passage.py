@@ -29,13 +29,19 @@ class Passage:
         return fold_story_text(self.original)
 
     def matches(self, pattern: re.Pattern[str]) -> Iterator[re.Match[str]]:
-        """The matches of a pattern in REQUIRED_WORDS. The search is skipped if the text has none of its words."""
+        """Return the matches of a pattern in the text. The pattern must be a key of REQUIRED_WORDS.
+
+        The search is skipped if the text has none of the words that the pattern requires.
+        """
         if REQUIRED_WORDS[pattern].isdisjoint(self.folded.vocabulary):
             return iter(())
         return pattern.finditer(self.original)
 
     def sentence(self, start: int, end: int) -> Span:
-        """The sentence around [start, end). Punctuation inside that range, as in "E! News", ends no sentence."""
+        """Return the span of the sentence around [start, end).
+
+        Punctuation inside that range, as in "E! News", does not end a sentence.
+        """
         position = bisect_right(self._sentence_starts, start) - 1
         first = self._sentence_starts[position]
         position = bisect_right(self._sentence_starts, end)
@@ -43,18 +49,18 @@ class Passage:
         return Span(max(first, start - MAX_SENTENCE_CHARS), min(last, end + MAX_SENTENCE_CHARS))
 
     def after(self, sentence: Span) -> Span | None:
-        """The next sentence. None at the end."""
+        """Return the span of the sentence after this one, or None at the end of the text."""
         return self.sentence(sentence.end, sentence.end) if sentence.end < len(self.original) else None
 
     def quotation(self, start: int, end: int) -> Span | None:
-        """The quotation around [start, end). None outside of quotations."""
+        """Return the span of the quotation that encloses [start, end), or None if no quotation does."""
         for span in self.quotations_near(start, end, 0):
             if span.start < start and end < span.end:
                 return span
         return None
 
     def quotations_near(self, start: int, end: int, reach: int) -> tuple[Span, ...]:
-        """The quotations within `reach` characters of [start, end), in order."""
+        """Return the quotations within `reach` characters of [start, end), in order."""
         first = max(0, bisect_right(self._quotation_ends, start - reach) - 1)
         near = []
         for span in self.quotations[first:]:
@@ -84,7 +90,10 @@ class Passage:
         return tuple(spans)
 
     def _opens_quotation(self, offset: int) -> bool:
-        """Whether a mark opens a quotation. A straight mark does if there is a space before it."""
+        """Return whether the quotation mark at this offset is an opening one.
+
+        A straight mark is an opening one if it begins a word, for example after a space.
+        """
         if self.original[offset] != '"':
             return self.original[offset] == "“"
         before, after = self.original[offset - 1 : offset], self.original[offset + 1 : offset + 2]

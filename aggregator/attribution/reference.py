@@ -28,7 +28,10 @@ def credit_back_references(passage: Passage, sightings: tuple[Sighting, ...], cu
 
 
 def _find_antecedent(reference: re.Match[str], sightings: tuple[Sighting, ...], cues: Collection[int]) -> int | None:
-    """The position of the last outlet before `reference` that its noun can mean. None if there is none."""
+    """Return the index in `sightings` of the outlet that a reference such as "the magazine" means, or None.
+
+    That is the last outlet before the reference whose kind fits the reference's noun.
+    """
     kinds = names.NOUN_KINDS.get(reference["noun"])
     for position in reversed(range(len(sightings))):
         sighting = sightings[position]
@@ -40,7 +43,11 @@ def _find_antecedent(reference: re.Match[str], sightings: tuple[Sighting, ...], 
 
 
 def _is_more_specific(passage: Passage, sighting: Sighting, cue: Cue | None, offset: int) -> bool:
-    """Whether the reference at `offset` says more than the outlet's own cue, if it has one."""
+    """Return whether the reference at `offset`, such as "told the magazine", says more than the outlet's own cue.
+
+    It does if that cue is only of the kind "reported" or "according", and is in the same sentence or the one
+    before. If the outlet has no cue, it does whenever the outlet is a listed one.
+    """
     if cue is None:
         return bool(sighting.outlet.id)
     sentence = passage.sentence(sighting.start, sighting.end)
@@ -49,7 +56,10 @@ def _is_more_specific(passage: Passage, sighting: Sighting, cue: Cue | None, off
 
 
 def resolve_short_names(passage: Passage, sightings: tuple[Sighting, ...]) -> tuple[Sighting, ...]:
-    """The sightings, in which "the Times" means the Los Angeles Times if that was named before."""
+    """Return the sightings with each short name resolved to the outlet that was named in full before it.
+
+    For example, "the Times" means the Los Angeles Times if that was named earlier.
+    """
     by_last_word: dict[str, Outlet] = {}
     resolved = []
     for sighting in sightings:

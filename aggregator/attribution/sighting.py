@@ -49,7 +49,7 @@ class OutletFinder:
         )
 
     def sightings(self, passage: Passage) -> tuple[Sighting, ...]:
-        """The names in the order of the text. They do not overlap."""
+        """Return the places where the passage names an outlet, in the order of the text and without overlaps."""
         hits = self._matcher.hits(passage.folded)[:MAX_SIGHTINGS]
         known = [sighting for hit in hits if (sighting := self._from_hit(passage, hit))]
         known += islice(self._find_post_words(passage), MAX_SIGHTINGS)
@@ -82,7 +82,10 @@ class OutletFinder:
             yield Sighting(outlet, *match.span())
 
     def _find_domains(self, passage: Passage) -> Iterator[Sighting]:
-        """Domain names in the text. Each belongs to a known outlet, or is itself the name of an unlisted one."""
+        """Yield a sighting for each domain name in the text.
+
+        Each domain belongs to a known outlet, or is itself taken as the name of an unlisted one.
+        """
         text = passage.original
         for end in names.DOMAIN_END.finditer(text):
             if name := names.DOMAIN_NAME.search(text, max(0, end.start() - MAX_LABEL_CHARS), end.start()):
@@ -100,7 +103,7 @@ class OutletFinder:
 
 
 def _is_post(passage: Passage, match: re.Match[str]) -> bool:
-    """Whether "tweet" means that somebody wrote one, and not a request to readers, a button or a handle."""
+    """Return whether a word such as "tweet" refers to a post, and not to a request to readers, a button or a handle."""
     text = passage.original
     sentence = passage.sentence(match.start(), match.end())
     before = text[max(sentence.start, match.start() - 60) : match.start()]
@@ -120,7 +123,10 @@ def _has_exclamation_mark(spellings: tuple[Name, ...]) -> bool:
 def _required_context(
     text: str, before_exclamation_mark: bool, spellings: tuple[Name, ...], outlet: Outlet
 ) -> Need | None:
-    """The context that a name needs if it is printed as `text`. None if that matches none of the spellings."""
+    """Return how much context is needed to take `text` as the outlet's name, or None if it fits no spelling.
+
+    The result is "", "word" or "noun", from the least strict to the strictest.
+    """
     first, _, rest = text.partition(" ")
     if first in names.COUNTRIES and rest == rest.lower():
         return None
@@ -137,7 +143,7 @@ def _required_context(
 
 
 def _has_same_capitals(text: str, name: str) -> bool:
-    """Whether each word with a capital in `name` also has one in `text`.
+    """Return whether each word that is capitalised in `name` is also capitalised in `text`.
 
     Articles and other small words do not count.
     """
@@ -150,7 +156,7 @@ def _has_same_capitals(text: str, name: str) -> bool:
 
 
 def _find_unlisted(passage: Passage) -> Iterator[Sighting]:
-    """Names that look like those of outlets, or are called so, but are not in the table."""
+    """Yield the names that are not in the table of outlets, but look like outlets or are described as such."""
     text = passage.original
     for match in passage.matches(names.UNLISTED_CALLED):
         yield _unlisted_sighting(text, *match.span("before" if match["before"] else "after"), "word")
@@ -170,13 +176,13 @@ def _unlisted_sighting(text: str, start: int, end: int, need: Need) -> Sighting:
 
 
 def _find_all_occurrences(passage: Passage, sighting: Sighting) -> Iterator[Sighting]:
-    """Every occurrence of an unlisted name that the text has shown to be an outlet."""
+    """Yield a sighting for every occurrence of an unlisted name that the text has shown to be an outlet."""
     for match in re.finditer(re.escape(sighting.outlet.name), passage.original):
         yield replace(sighting, start=match.start(), end=match.end())
 
 
 def _drop_overlaps(sightings: Iterable[Sighting]) -> Iterator[Sighting]:
-    """The sightings that do not overlap an earlier one."""
+    """Yield the sightings, skipping each one that overlaps a sighting already yielded."""
     taken: set[int] = set()
     for sighting in sightings:
         offsets = range(sighting.start, sighting.end)

@@ -11,7 +11,7 @@ MAX_SPEAKER_DISTANCE = 100  # characters before the verb in which its subject ma
 
 
 def classify_source(around: Surroundings, cue: Cue) -> Kind:
-    """The kind of source that the outlet relies on."""
+    """Return the kind of source that the outlet relies on, such as an insider, a named person or a document."""
     match cue.how:
         case "post":
             return "social_post"
@@ -37,9 +37,10 @@ def _cue_text(around: Surroundings, cue: Cue) -> str:
 
 
 def _clause_after(around: Surroundings, cue: Cue) -> str:
-    """The speaker if the outlet comes first.
+    """Return the text after the outlet's name and cue that may name the speaker, or an empty string.
 
-    "In a statement to Us Weekly, her spokesperson said", "confirmed to Us Weekly by two sources"
+    This is for sentences in which the outlet comes first, such as "In a statement to Us Weekly, her spokesperson
+    said" or "confirmed to Us Weekly by two sources".
     """
     text = around.passage.original
     if cue.start >= around.sighting.end:
@@ -51,16 +52,17 @@ def _clause_after(around: Surroundings, cue: Cue) -> str:
 
 
 def _clause_before(around: Surroundings, cue: Cue) -> str:
-    """The clause before the verb, without quotations."""
+    """Return the clause that comes right before the cue, without quotations."""
     text = around.passage.original[max(around.sentence.start, cue.start - MAX_SPEAKER_DISTANCE) : cue.start]
     return speakers.CLAUSE.split(text)[-1]
 
 
 def _classify_speaker(text: str) -> Kind | None:
-    """The kind of speaker, by the last word for one in a clause.
+    """Return whether a clause's speaker is an "insider" or a "representative", or None if it is neither.
 
-    If a name follows, the speaker is a named person ("attorney Otto Vane"), unless the attorney is somebody's ("her
-    lawyer Otto Vane"). "A source from her camp" is an insider.
+    The last word for a speaker in the clause decides. If a name follows it, the speaker is a named person and the
+    result is None ("attorney Otto Vane"), unless the attorney is somebody's ("her lawyer Otto Vane").
+    "A source from her camp" is an insider.
     """
     insider, representative = _last_match(speakers.INSIDER, text), _last_match(speakers.REPRESENTATIVE, text)
     if insider and speakers.NAMED_AFTER.match(text, insider.end()):
@@ -87,7 +89,7 @@ def _last_match(pattern: re.Pattern[str], text: str) -> re.Match[str] | None:
 
 
 def _classify_obtained(around: Surroundings) -> Kind:
-    """The kind of source that the outlet has seen."""
+    """Return the kind of source behind something that the outlet has obtained or seen, such as a document."""
     text = around.passage.original[around.sentence.start : around.sentence.end]
     if speakers.DOCUMENT.search(text):
         return "document"
@@ -97,9 +99,9 @@ def _classify_obtained(around: Surroundings) -> Kind:
 
 
 def _classify_reported(around: Surroundings, cue: Cue) -> Kind:
-    """The kind of speaker for an outlet that reports.
+    """Return the kind of source behind a claim that the outlet is said to report.
 
-    If it reports what somebody told it, it speaks through that person.
+    If the outlet reports what somebody told it, the source is that person and not the outlet itself.
     """
     text = around.passage.original
     sentence = text[around.sentence.start : around.sentence.end]

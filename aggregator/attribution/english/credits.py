@@ -18,7 +18,7 @@ from aggregator.attribution.english.words import (
 
 
 def _before_name(*cues: str, start: str = r"\b", flags: int = 0) -> re.Pattern[str]:
-    """A pattern for one of the cues at the end of the text that precedes an outlet's name."""
+    """Compile a pattern that matches one of the cues at the end of the text that precedes an outlet's name."""
     return re.compile(rf"{start}{either(*cues)}\s+{BEFORE_NAME}$", flags)
 
 

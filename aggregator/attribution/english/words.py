@@ -9,17 +9,20 @@ WORD_LISTS = read_sections(Path(__file__).with_name("data") / "words.txt")
 
 
 def either(*patterns: str) -> str:
-    """A group that matches one of the patterns."""
+    """Return a regular expression group that matches any one of the patterns."""
     return f"(?:{'|'.join(patterns)})"
 
 
 def any_of(words: str) -> str:
-    """A group that matches one of these space-separated words. An underscore stands for whitespace."""
+    """Return a regular expression group that matches any one of these space-separated words.
+
+    An underscore in a word stands for whitespace.
+    """
     return either(*(word.replace("_", r"\s+") for word in words.split()))
 
 
 def one_from(heading: str) -> str:
-    """A group that matches an entry of the word list with this heading."""
+    """Return a regular expression group that matches any entry of the word list with this heading."""
     return either(*(entry.replace(" ", r"\s+") for entry in WORD_LISTS[heading]))
 
 
