@@ -40,7 +40,7 @@ class Channel:
         return self.where if self.kind == "mail" else self.display_name
 
     def is_same_mailbox(self, other: Channel) -> bool:
-        """Whether both are one mail address, in upper or lower case."""
+        """Return whether both channels are the same mail address, ignoring case."""
         return self.kind == other.kind == "mail" and self.where.lower() == other.where.lower()
 
 
@@ -53,7 +53,10 @@ def unique_channels(channels: Iterable[Channel]) -> list[Channel]:
 
 
 def parse_channel(text: str) -> Channel:
-    """A mail address or an absolute folder needs no prefix. Raises BadInput."""
+    """Parse the address of a channel, such as "mail:ada@example.org", a webhook URL, "file:DIR" or "feed".
+
+    A mail address or an absolute folder needs no prefix. Raises BadInput if the address is invalid.
+    """
     text = text.strip()
     if len(text) > MAX_CHARS or not text.isprintable():
         raise BadInput(
@@ -109,5 +112,8 @@ def _check_webhook_url(url: str) -> None:
 
 
 def _quote(text: str) -> str:
-    """For a message. An invalid URL can have anything in its password, so all that precedes its last "@" is hidden."""
+    """Return the text quoted for an error message, cut to 80 characters and with any credentials hidden.
+
+    An invalid URL can have anything in its password, so everything between its scheme and its last "@" is hidden.
+    """
     return repr(re.sub(r"(?<=:)(/*).*@", r"\1***@", text, count=1, flags=re.DOTALL)[:80])

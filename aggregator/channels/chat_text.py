@@ -67,7 +67,7 @@ def split_message(message: Message, markup: ChatMarkup, max_size: int) -> list[C
 
 
 def _wrap_line(line: str, markup: ChatMarkup, room: int) -> list[str]:
-    """The escaped line, or, if that is too long for one message, its pieces."""
+    """Escape a line and return it in a list, split into pieces if it is too long for one message."""
     escaped = markup.escape(line)
     if markup.measure(escaped) <= room:
         return [escaped]
@@ -87,7 +87,10 @@ def _group_by_size(paragraphs: Sequence[str], separator: str, markup: ChatMarkup
 
 
 def _fit_item(item: ChatItem, markup: ChatMarkup, room: int) -> ChatItem:
-    """An item that fills more than a whole message loses the end of its note, then of its title, then its link."""
+    """Shorten an item so that it fits into one chat message.
+
+    The end of its note is cut first, and then the end of its title. Its link is dropped as a last resort.
+    """
 
     def fits(**changes: str) -> bool:
         return markup.measure(markup.format_item(replace(item, **changes))) <= room
@@ -99,7 +102,7 @@ def _fit_item(item: ChatItem, markup: ChatMarkup, room: int) -> ChatItem:
 
 
 def _shorten(text: str, fits: Callable[[str], bool]) -> str:
-    """The text if it fits. Otherwise the longest start of it that fits with an ellipsis, which may be nothing."""
+    """Return the text if it fits, or else the longest start of it that fits with an ellipsis, which may be empty."""
     if fits(text):
         return text
     length = bisect_left(range(1, len(text)), True, key=lambda end: not fits(f"{text[:end]}…"))

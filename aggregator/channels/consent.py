@@ -52,7 +52,10 @@ CONSENTS = EntryTable.of_dataclass(KIND, MailConsent)  # by a hash of the addres
 
 
 def get_answer(store: KeyValueStore, config: Config, channel: Channel) -> Answer:
-    """Other channels than mail count as confirmed. So does an address in MAIL_TRUSTED_DOMAINS, until it declines."""
+    """Return whether the channel's owner has agreed to get mail, as an answer such as "confirmed" or "declined".
+
+    Channels other than mail count as confirmed. So does an address in MAIL_TRUSTED_DOMAINS, until it declines.
+    """
     if channel.kind != "mail":
         return "confirmed"
     answer: Answer = "not asked"
@@ -67,7 +70,7 @@ def get_answer(store: KeyValueStore, config: Config, channel: Channel) -> Answer
 
 
 def may_ask_again(store: KeyValueStore, channel: Channel, now: datetime) -> bool:
-    """Whether the channel has not answered its confirmation mail, and may be sent another one now."""
+    """Return whether the channel has not answered its confirmation mail, and may be sent another one now."""
     consent = load_consent(store, channel.where)
     return consent is not None and consent.may_ask_again(now)
 
@@ -77,7 +80,10 @@ def load_consent(store: KeyValueStore, address: str) -> MailConsent | None:
 
 
 def find_consent(store: KeyValueStore, key: str, secret: str) -> MailConsent | None:
-    """key, secret: the last two parts of its path. None if they are wrong."""
+    """Return the consent record that a confirmation link points to, or None if the key or the secret is wrong.
+
+    key, secret: the last two parts of the link's path.
+    """
     consent = CONSENTS.get(store, key)
     if consent is None or not hmac.compare_digest(consent.secret.encode(), secret.encode()):
         return None
@@ -85,7 +91,10 @@ def find_consent(store: KeyValueStore, key: str, secret: str) -> MailConsent | N
 
 
 def set_answer(store: KeyValueStore, address: str, answer: Answer) -> MailConsent:
-    """An earlier link keeps working."""
+    """Store the answer of a mail address to the request for consent, and return the updated record.
+
+    A confirmation link that was sent earlier keeps working.
+    """
     consent = replace(load_consent(store, address) or _new_consent(address), answer=answer)
     CONSENTS.put(store, _key(address), consent)
     return consent

@@ -49,8 +49,9 @@ class Sender:
         return WebhookClient(allowed_hosts(self.config.webhook_private_hosts))
 
     def send(self, message: Message, channel: Channel, secret: str, now: datetime) -> None:
-        """Does nothing for a feed. Raises NotDelivered; it is then safe to try again.
+        """Send a message to a channel. Nothing is sent if the channel is a feed.
 
+        Raises NotDelivered; it is then safe to try again.
         secret: signs a webhook. now: the date of a mail, and the timestamp of a webhook.
         """
         try:
@@ -102,7 +103,7 @@ class Sender:
             raise MailUnavailable(self.mail_error) from error
 
     def check(self, channels: Sequence[Channel]) -> None:
-        """Raises BadSetting or NotDelivered if the settings don't allow one of these channels."""
+        """Check that the settings allow sending to each of these channels. Raises BadSetting or NotDelivered if not."""
         for channel in channels:
             if channel.kind == "mail":
                 _ = self.mail_server

@@ -30,14 +30,20 @@ POLICY = _EncodedValuePolicy(linesep="\r\n", refold_source="none")
 
 
 def text_header(name: str, text: str) -> EncodedValue:
-    """Any text, on one line. A mail client shows it letter by letter. name: of the header."""
+    """Encode any text as the value of a mail header, on one line, so that a mail client shows it literally.
+
+    name: the name of the header.
+    """
     text = sanitize(text)
     charset = "us-ascii" if _is_literal(text) else "utf-8"
     return EncodedValue(Header(text, charset, header_name=name).encode())
 
 
 def mailbox_header(address: str, display_name: str = "") -> EncodedValue:
-    """One address with an optional name. Raises ValueError, IndexError or MessageError if the address is invalid."""
+    """Encode one mail address, with an optional display name, as the value of a header.
+
+    Raises ValueError, IndexError or MessageError if the address is invalid.
+    """
     address = Address(addr_spec=literal_header(address)).addr_spec
     display_name = sanitize(display_name)
     if _is_literal(display_name):
@@ -46,7 +52,10 @@ def mailbox_header(address: str, display_name: str = "") -> EncodedValue:
 
 
 def literal_header(value: str) -> EncodedValue:
-    """An id, address or URL, which can be neither encoded nor folded. Raises ValueError if it would need encoding."""
+    """Return an id, address or URL unchanged as a header value, since these can be neither encoded nor folded.
+
+    Raises ValueError if the value would need encoding.
+    """
     if not _is_literal(value):
         raise ValueError(f"{value[:80]!r} cannot be written in a mail header")
     return EncodedValue(value)

@@ -29,7 +29,10 @@ class TokenSource:
     file: str = ""
 
     def read(self) -> str:
-        """The current token. Tokens expire, so call this for each login. Raises MailUnavailable."""
+        """Return the current access token, from the token command or the token file.
+
+        Tokens expire, so call this for each login. Raises MailUnavailable.
+        """
         content = self._run_command() if self.command else self._read_file()
         try:
             token = decode_text(content).strip()
@@ -50,7 +53,10 @@ class TokenSource:
             ) from error
 
     def _run_command(self) -> bytes:
-        """No message repeats the command or its output, because either may contain a secret."""
+        """Run MAIL_TOKEN_COMMAND and return its output. Raises MailUnavailable if it fails.
+
+        No error message repeats the command or its output, because either may contain a secret.
+        """
         try:
             return subprocess.run(
                 shlex.split(self.command),
@@ -72,14 +78,17 @@ class TokenSource:
 
 
 def log_in_with_token(connection: smtplib.SMTP, user: str, token: str) -> None:
-    """Raises SMTPException, OSError."""
+    """Log in to the mail server with an OAuth 2 access token. Raises SMTPException or OSError."""
     _require_mechanism(connection, "XOAUTH2")
     # Gmail explains a failure in a challenge, and waits for an empty response before it gives the status.
     _authenticate(connection, "XOAUTH2", f"user={user}\1auth=Bearer {token}\1\1", "")
 
 
 def log_in_with_password(connection: smtplib.SMTP, user: str, password: str) -> None:
-    """A no-break space, as in a pasted app password, counts as a space (RFC 4013). Raises SMTPException, OSError."""
+    """Log in to the mail server with a password. Raises SMTPException or OSError.
+
+    A no-break space, as in a pasted app password, counts as a space (RFC 4013).
+    """
     password = _NON_ASCII_SPACE.sub(" ", password)
     if user.isascii() and password.isascii():
         connection.login(user, password)
@@ -90,7 +99,7 @@ def log_in_with_password(connection: smtplib.SMTP, user: str, password: str) -> 
 
 
 def _require_mechanism(connection: smtplib.SMTP, *mechanisms: str) -> str:
-    """The first of them that the server offers."""
+    """Return the first of these login mechanisms that the server offers. Raises SMTPNotSupportedError if none."""
     connection.ehlo_or_helo_if_needed()
     offered = connection.esmtp_features.get("auth", "").upper().split()
     for mechanism in mechanisms:

@@ -32,13 +32,16 @@ SUBSCRIPTIONS = EntryTable.of_dataclass(KIND, MailSubscription)  # by a hash of 
 
 
 def get_subscription(store: KeyValueStore, series: str, address: str) -> MailSubscription:
-    """The first call for a recipient creates it."""
+    """Return the subscription of an address to a series of mails, creating it on the first call."""
     new = MailSubscription(series, address, secrets.token_hex(SECRET_BYTES))
     return SUBSCRIPTIONS.update_or_create(store, _key(series, address), lambda stored: None if stored else new) or new
 
 
 def find_subscription(store: KeyValueStore, key: str, secret: str) -> MailSubscription | None:
-    """key, secret: the last two parts of its path. None if they are wrong."""
+    """Return the subscription that an unsubscribe link points to, or None if the key or the secret is wrong.
+
+    key, secret: the last two parts of the link's path.
+    """
     subscription = SUBSCRIPTIONS.get(store, key)
     if subscription is None or not hmac.compare_digest(subscription.secret.encode(), secret.encode()):
         return None
@@ -57,13 +60,16 @@ def has_unsubscribed(store: KeyValueStore, series: str, channel: Channel) -> boo
 
 
 def find_unsubscribed_series(store: KeyValueStore, address: str) -> set[str]:
-    """The series from which an address has unsubscribed."""
+    """Return the series of mails from which an address has unsubscribed."""
     inactive = (each for each in SUBSCRIPTIONS.read(store).values() if not each.is_active)
     return {each.series for each in inactive if each.address.lower() == address.lower()}
 
 
 def delete_subscriptions(store: KeyValueStore, series: str) -> None:
-    """Only the active ones, so that a new series with the same name doesn't mail those who have unsubscribed."""
+    """Delete the active subscriptions to a series of mails.
+
+    The inactive ones are kept, so that a new series with the same name doesn't mail those who have unsubscribed.
+    """
     for entry in SUBSCRIPTIONS.read_versioned(store):
         subscription = entry.record
         if subscription.series == series and subscription.is_active:
@@ -71,5 +77,8 @@ def delete_subscriptions(store: KeyValueStore, series: str) -> None:
 
 
 def _key(series: str, address: str) -> str:
-    """A hash, so that the address is in no URL and no access log."""
+    """Return the key under which an address's subscription to a series is stored.
+
+    It is a hash, so that the address appears in no URL and no access log.
+    """
     return blake2b(f"{series} {address.lower()}".encode(), digest_size=12).hexdigest()
