@@ -22,12 +22,15 @@ _LAWSUIT = re.compile(r"\b(?:sue[sd]|suing|(?:law)?suits?|charged|indicted)\b")
 
 
 def is_accusation(article: Article) -> bool:
-    """Whether the main clause of the headline accuses somebody."""
+    """Return whether the main clause of the headline accuses somebody."""
     return bool(_CHARGE.search(article.headline.main_clause)) or _states_act(article.headline)
 
 
 def find_allegation(article: Article) -> LabelledSentence | None:
-    """The headline of a story that `is_accusation`, unless it asks a question or the matter is decided."""
+    """Return the headline labelled as an allegation, or None if it is a question, unquotable or reports an outcome.
+
+    Call this only for a story for which `is_accusation` is true.
+    """
     headline = article.headline
     if headline.is_question or not headline.is_quotable or _OUTCOME.search(headline.narration):
         return None
@@ -35,12 +38,12 @@ def find_allegation(article: Article) -> LabelledSentence | None:
 
 
 def mentions_wrongdoing(sentence: Sentence) -> bool:
-    """Whether a sentence might accuse somebody, inside or outside quotation marks. It errs towards yes."""
+    """Return whether a sentence might accuse somebody, inside or outside quotation marks. It errs towards yes."""
     return bool(_WRONG.search(sentence.lower))
 
 
 def mentions_crime(sentence: Sentence) -> bool:
-    """Whether the main clause has a word for a serious offence, inside or outside quotation marks."""
+    """Return whether the main clause has a word for a serious offence, inside or outside quotation marks."""
     return bool(_CRIME.search(sentence.lower, 0, len(sentence.main_clause)))
 
 

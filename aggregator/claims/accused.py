@@ -17,12 +17,12 @@ _ACCUSES = re.compile(r"\baccus(?:es?|ing) (?:(?!of\b)\S+ ){0,3}$")
 
 
 def names_crime(headline: Headline) -> bool:
-    """Whether the headline has a word for a crime, other than in its background."""
+    """Return whether the headline has a word for a crime, outside the parts that only give background."""
     return any(not headline.is_background(crime.start()) for crime in _CRIME.finditer(headline.text))
 
 
 def find_accused(headline: Headline) -> frozenset[str]:
-    """The ids of the people whom the headline accuses of a crime."""
+    """Return the ids of the people whom the headline accuses of a crime."""
     accused = set()
     text = headline.text
     for names in headline.name_groups():

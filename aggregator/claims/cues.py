@@ -12,17 +12,17 @@ _DATA = Path(__file__).with_name("data")
 
 @cache
 def read_cues(file: str) -> dict[str, tuple[str, ...]]:
-    """The lists in one data file, by heading."""
+    """Return the lists of cue words in one data file, by heading."""
     return read_sections(_DATA / f"{file}.txt")
 
 
 def cue_pattern(file: str, *headings: str) -> str:
-    """A pattern that matches any entry under these headings, as whole words."""
+    """Return a regular expression that matches, as whole words, any entry under these headings of a data file."""
     return _any_of(entry for heading in headings for entry in read_cues(file)[heading])
 
 
 def compile_cues(file: str, *headings: str) -> re.Pattern[str]:
-    """`cue_pattern`, compiled."""
+    """Compile a regular expression that matches, as whole words, any entry under these headings of a data file."""
     return re.compile(cue_pattern(file, *headings))
 
 

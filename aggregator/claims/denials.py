@@ -51,7 +51,10 @@ _REPRESENTATIVE = compile_cues("speakers", "representatives")
 
 
 def find_denial(article: Article) -> LabelledSentence | None:
-    """The headline if it reports a denial, otherwise the first sentence that denies what the headline claims."""
+    """Return the sentence that reports a denial of the main claim, with its label, or None if there is none.
+
+    That is the headline if it reports a denial, or else the first sentence that denies what the headline claims.
+    """
     headline = article.headline
     subject = _find_headline_denier(headline)
     if subject and headline.is_quotable and not headline.is_question and not _GUESS.search(headline.narration):
@@ -67,14 +70,17 @@ def find_denial(article: Article) -> LabelledSentence | None:
 
 
 def is_disputed(sentence: Sentence) -> bool:
-    """Whether somebody may be disputing something in this sentence. Any label but a denial could then mislead."""
+    """Return whether somebody may be disputing something in this sentence.
+
+    Any label other than a denial could then mislead.
+    """
     if _REPRESENTATIVE.search(sentence.narration) and not _NO_ANSWER.search(sentence.lower):
         return bool(_NEGATION.search(sentence.lower) or _ANY_DISPUTE.search(sentence.lower))
     return bool(_ANY_DISPUTE.search(sentence.narration)) and not credits_unnamed_source(sentence)
 
 
 def may_deny_claim(sentence: Sentence) -> bool:
-    """Whether anybody denies something in this sentence, or calls a claim false."""
+    """Return whether anybody denies something in this sentence, or calls a claim false."""
     return any(_denial_verbs(sentence)) or _calls_claim_false(sentence)
 
 
@@ -87,7 +93,7 @@ def _label(sentence: Sentence, subject: Subject) -> LabelledSentence:
 
 
 def _is_contested(article: Article) -> bool:
-    """Whether the main claim is a rumour or an accusation, which "denied the claims" can refer to."""
+    """Return whether the main claim is a rumour or an accusation, which "denied the claims" can refer to."""
     headline = article.headline
     if headline.is_question or _RUMOUR.search(headline.narration) or is_accusation(article):
         return True
@@ -107,7 +113,7 @@ def _is_about_main_claim(
 
 
 def _denial_verbs(sentence: Sentence) -> Iterator[re.Match[str]]:
-    """Verbs such as "denies" and "shuts down rumours" in the outlet's own words."""
+    """Yield the verbs of denial in the outlet's own words, such as "denies" and "shuts down rumours"."""
     for verb in _DENIAL_VERB.finditer(sentence.narration):
         before, after = sentence.narration[: verb.start()], sentence.narration[verb.end() :]
         last_words = sentence.text[: verb.end()].split()[-2:]
@@ -127,7 +133,10 @@ def _find_denier(sentence: Sentence) -> Subject | None:
 
 
 def _find_headline_denier(headline: Sentence) -> Subject | None:
-    """Who denies in the main clause, or in a clause of equal rank that follows it."""
+    """Return the subject who denies something in the headline, or None if there is none.
+
+    The denial must be in the main clause, or in a clause of equal rank that follows it.
+    """
     for verb in _denial_verbs(headline):
         subject = find_subject(headline, verb.start())
         is_main_verb = verb.start() < len(headline.main_clause)
@@ -151,7 +160,10 @@ def _may_report_denial(sentence: Sentence) -> bool:
 
 
 def _find_contradicting_speaker(article: Article, sentence: Sentence) -> Subject | None:
-    """The speaker of a sentence such as: "It is not true," her rep told us."""
+    """Return the speaker who calls the main claim false in this sentence, or None if there is none.
+
+    An example of such a sentence is: "It is not true," her rep told us.
+    """
     calls_it_false = bool(_FALSEHOOD.search(sentence.lower))
     for verb in _REPORTING_VERB.finditer(sentence.narration):
         subject = find_subject(sentence, verb.start())

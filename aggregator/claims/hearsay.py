@@ -36,7 +36,10 @@ _OCCASION = compile_cues("speakers", "occasions")
 
 
 def find_unnamed_source(article: Article) -> LabelledSentence | None:
-    """The first sentence that credits an unnamed source, unless the claim was made on the record before it."""
+    """Return the first sentence that credits an unnamed source, with its label, or None if there is none.
+
+    The result is also None if the claim was made on the record before that sentence.
+    """
     headline = article.headline
     if headline.is_quotable and _rests_on_unnamed_source(headline):
         return LabelledSentence("unnamed_source", headline, "insider")
@@ -53,7 +56,10 @@ def find_unnamed_source(article: Article) -> LabelledSentence | None:
 
 
 def find_hedge(article: Article) -> LabelledSentence | None:
-    """The headline or a sentence that restates it, if its main clause says "reportedly" or the like."""
+    """Return the sentence that hedges the main claim with "reportedly" or the like, with its label, or else None.
+
+    That is the headline or a sentence of the lead that restates it. The hedge must belong to the main clause.
+    """
     headline = article.headline
     if headline.is_quotable and (_is_hedged(headline) or _REPORT_TAG.search(headline.narration)):
         return LabelledSentence("reportedly", headline, "outlet")
@@ -68,18 +74,18 @@ def find_hedge(article: Article) -> LabelledSentence | None:
 
 
 def credits_unnamed_source(sentence: Sentence) -> bool:
-    """Whether the outlet credits a source, an insider or an unnamed friend in this sentence."""
+    """Return whether the outlet credits a source, an insider or an unnamed friend in this sentence."""
     return bool(_ANY_SOURCE.search(sentence.narration) and _CREDITED_SOURCE.search(sentence.narration))
 
 
 def is_hearsay(sentence: Sentence) -> bool:
-    """Whether any part of the sentence is hedged or credited to an unnamed source."""
+    """Return whether any part of the sentence is hedged or credited to an unnamed source."""
     narration = sentence.narration
     return bool(_DOUBT.search(narration) or _REPORT_TAG.search(narration)) or credits_unnamed_source(sentence)
 
 
 def _rests_on_unnamed_source(sentence: Sentence) -> bool:
-    """Whether a source is credited in the main clause, or in a clause of its own such as ", insiders say"."""
+    """Return whether an unnamed source is credited in the main clause, or in its own clause like ", insiders say"."""
     if not _ANY_SOURCE.search(sentence.narration):
         return False
     credit = _CREDITED_SOURCE.search(sentence.narration)
@@ -90,14 +96,21 @@ def _rests_on_unnamed_source(sentence: Sentence) -> bool:
 
 
 def _is_on_topic(article: Article, sentence: Sentence) -> bool:
-    """A story has its sources for the main claim, but "friends said" may be about anything."""
+    """Return whether a sentence that credits an unnamed source is probably about the main claim.
+
+    It is if it has a word such as "source", shares a word with the headline, or has a quotation. A story cites its
+    sources for the main claim, but "friends said" may be about anything.
+    """
     return bool(
         _SOURCE_NOUN.search(sentence.narration) or sentence.stems & article.headline.stems or '"' in sentence.lower
     )
 
 
 def _is_hedged(sentence: Sentence) -> bool:
-    """Whether the hedge belongs to the main verb, and not to an introductory phrase or to what somebody says."""
+    """Return whether a hedge such as "reportedly" qualifies the main verb of the sentence.
+
+    A hedge in an introductory phrase, or in what somebody says, does not count.
+    """
     hedge = _HEDGE.search(sentence.main_clause)
     if hedge is None:
         return False
@@ -106,7 +119,7 @@ def _is_hedged(sentence: Sentence) -> bool:
 
 
 def _has_firsthand_opening(article: Article) -> bool:
-    """Whether the main claim seems to rest on a statement or on pictures, so that hearsay only adds to it."""
+    """Return whether the main claim seems to rest on a statement or on pictures, so that hearsay only adds to it."""
     headline = article.headline
     if _HEADLINE_VERB.search(headline.narration) and not credits_unnamed_source(headline):
         return True
@@ -114,7 +127,7 @@ def _has_firsthand_opening(article: Article) -> bool:
 
 
 def _reports_statement(article: Article, sentence: Sentence) -> bool:
-    """Whether somebody speaks on the record about what the headline says."""
+    """Return whether somebody in this sentence speaks on the record about what the headline says."""
     if not article.count_shared_words(sentence) or is_hearsay(sentence):
         return False
     if _OCCASION.search(sentence.narration):

@@ -25,11 +25,11 @@ class LabelledSentence:
     speaker: str = ""
 
     def to_evidence(self) -> Evidence:
-        """What readers see."""
+        """Convert the labelled sentence to the `Evidence` that is shown to readers."""
         return Evidence(self.label, self.sentence.text, self.sentence.field, self.speaker)
 
     def to_claim(self) -> Claim:
-        """The same in the fields that filters and exports use."""
+        """Convert the labelled sentence to a `Claim`, which has the fields that filters and exports use."""
         span = None
         if self.sentence.field == "body":
             span = Span(self.sentence.start, self.sentence.start + len(self.sentence.text))

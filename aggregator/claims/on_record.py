@@ -46,9 +46,10 @@ _INTERVIEW = re.compile(
 
 
 def find_statement(article: Article, credits: Iterable[Attribution]) -> LabelledSentence | None:
-    """The headline or a sentence of the lead that quotes somebody for the main claim.
+    """Return the headline or lead sentence that quotes somebody for the main claim, labelled "on the record".
 
-    Nothing is on the record near a rumour or a possible accusation: the label would make it look true.
+    The result is None if there is no such sentence, and also near a rumour or a possible accusation, which the
+    label would make look true.
     """
     headline = article.headline
     opening = (headline, *article.lead)
@@ -109,7 +110,7 @@ def _states_main_claim(article: Article, sentence: Sentence, subject: Subject) -
 
 
 def _quotes_its_subject(headline: Sentence) -> bool:
-    """Whether a headline names a person who then speaks in it."""
+    """Return whether a headline names a person who then speaks in it."""
     if not headline.is_quotable or _REACTION.search(headline.narration):
         return False
     if interview := _INTERVIEW.search(headline.lower, 0, len(headline.main_clause)):

@@ -61,7 +61,7 @@ class Subject:
 
 
 def find_subject(sentence: Sentence, verb_start: int) -> Subject | None:
-    """The subject of the verb at this offset. None if there is none, or if the verb is negated or passive."""
+    """Return the subject of the verb at this offset, or None if it has none or is negated or passive."""
     before = sentence.narration[:verb_start]
     before = _APPOSITION.sub("", _strip_auxiliaries(before, sentence.text)).rstrip()
     if _NEGATED.search(before):
@@ -75,7 +75,7 @@ def find_subject(sentence: Sentence, verb_start: int) -> Subject | None:
 
 
 def starts_with_name(headline: Sentence) -> bool:
-    """Whether the subject of a headline is a full name, or a single name before a verb: "Umber leaves the series"."""
+    """Return whether a headline begins with a full name, or with a single name and a verb ("Umber leaves the show")."""
     words = headline.text.replace(",", " ").split()[:2]
     if len(words) == 2 and words[1].islower() and words[1].endswith("s"):
         return _classify(words[0].lower(), words[0]) == "name" and not _is_ordinary(words[0])
@@ -83,13 +83,13 @@ def starts_with_name(headline: Sentence) -> bool:
 
 
 def starts_with_person(headline: Sentence) -> bool:
-    """Whether the subject of a headline seems to be a person, and not their relative, a court or a document."""
+    """Return whether the subject of a headline seems to be a person, and not their relative, a court or a document."""
     opening = " ".join(headline.narration.split()[:OPENING_WORDS])
     return not any(words.search(opening) for words in (_RELATIVE, _NEVER_A_SPEAKER, _NOT_A_PERSON))
 
 
 def is_full_name(words: list[str]) -> bool:
-    """Whether these are a given name and a surname, and not a possessive as in "Ida Umber's sister"."""
+    """Return whether the words are a given name and a surname, and not a possessive as in "Ida Umber's sister"."""
     if len(words) != 2 or _NOT_A_PERSON.fullmatch(words[1].lower()):
         return False
     return _is_given_name(words[0]) and _ends_with_name(" ".join(words))
@@ -128,7 +128,11 @@ def _classify(words: str, text: str) -> SubjectKind:
 
 
 def _ends_with_name(text: str) -> bool:
-    """Capitals prove nothing in a headline, so an ordinary word is a name only after a given name: "Ida Swift"."""
+    """Return whether the last word of the text is a person's name, and not a possessive.
+
+    Capitals prove nothing in a headline, so an ordinary word is a name only if it is a given name or follows one,
+    as in "Ida Swift".
+    """
     *others, last = text.split()
     if len(text) == 1 or not last[0].isupper() or last.endswith(("'s", "’s", "'", "’")):
         return False
