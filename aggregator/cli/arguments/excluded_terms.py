@@ -28,7 +28,7 @@ def mark_excluded_terms(args: Sequence[str], value_options: Collection[str], att
 
 
 def split_attached_filters(words: Sequence[str], config: Config) -> tuple[list[str], list[str], list[str]]:
-    """Returns the words of the query, and the values of -sSITE and -cNAME among them.
+    """Split command-line words into the words of the query, the values of -sSITE and the values of -cNAME.
 
     Such a word is an option only if its value names a site or a person, or starts with a capital.
     """

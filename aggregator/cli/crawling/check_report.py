@@ -13,7 +13,10 @@ from aggregator.utils.printable import sanitize
 
 
 def print_check_line(result: SiteCheck) -> None:
-    """What the site gives, and why it fails the check if it gives stories all the same. Limits follow."""
+    """Print one line with the state of a checked site, followed by a line for each of its limits.
+
+    If the site gives stories but still fails the check, the first line also says why.
+    """
     line = f"{result.site}: {format_state(result.state)}"
     if result.story and result.problems:
         line += f", but {result.problems[0].field}: {result.problems[0].problem}"
@@ -22,7 +25,7 @@ def print_check_line(result: SiteCheck) -> None:
 
 
 def print_check_summary(results: Sequence[SiteCheck], *, has_details: bool) -> None:
-    """The sites by status, and those that failed."""
+    """Print the checked sites grouped by status, how many passed, and which ones failed."""
     for line in progress.state_lines({result.site: result.state for result in results}):
         typer.echo(line, err=True)
     failed = [result.site for result in results if not result.is_good]
@@ -33,7 +36,7 @@ def print_check_summary(results: Sequence[SiteCheck], *, has_details: bool) -> N
 
 
 def print_check(result: SiteCheck) -> None:
-    """All findings of a site."""
+    """Print all findings of one site's check, and an excerpt of its sample story."""
     lines = [sanitize(result.site)]
     for finding in result.findings:
         status = "none" if finding.problem else "ok"

@@ -133,7 +133,10 @@ def _print_next_steps(folder: Path, contact: str, *, has_sites: bool) -> None:
 
 
 def _spider_modules(sites: Collection[str], languages: Collection[str]) -> tuple[str, ...]:
-    """The modules of the selected built-in spiders, or their whole package if none is selected. Raises BadInput."""
+    """Return the module names of the selected built-in spiders, or their whole package if none is selected.
+
+    Raises BadInput for an unknown site or language.
+    """
     if not sites and not languages:
         return project.SITES
     spiders = scan_sites(project.SITES).news_spiders
@@ -154,7 +157,10 @@ def _reject_unknown(kind: str, names: Collection[str], valid_names: Collection[s
 
 
 def _prompt_for_sites() -> tuple[list[str], list[str]]:
-    """Returns (sites, languages). Any word that is not a language code counts as a site name."""
+    """Ask the user which sites to crawl, and return the answer as (sites, languages).
+
+    Any word that is not a language code counts as a site name.
+    """
     spiders = scan_sites(project.SITES).news_spiders
     codes = sorted({spider.language for spider in spiders.values()})
     question = f"Which sites? Enter names or languages ({', '.join(codes)}), or nothing for all"

@@ -114,7 +114,10 @@ def _print_events(
 
 
 def _event_lines(event: Cluster, caveats: Caveats, outlets: Mapping[str, str], clock: Clock) -> Iterator[Text]:
-    """outlets: outlet names, by site."""
+    """Yield the lines that show an event's size, time, people and caveats, and the command for its details.
+
+    outlets: outlet names, by site.
+    """
     size = f"{pluralize(event.size, 'story', 'stories')} at {pluralize(len(event.outlets), 'outlet')}"
     yield Text(f"{size} · latest {format_time(event.last_seen, clock)} · heat {event.heat:.2f}", "dim")
     if event.people:

@@ -82,7 +82,7 @@ def review_newcomers(
 
 
 def is_terminal() -> bool:
-    """Whether both stdin and stdout are terminals."""
+    """Return whether both stdin and stdout are terminals."""
     return sys.stdin.isatty() and sys.stdout.isatty()
 
 
@@ -112,7 +112,7 @@ def _review_interactively(proposals: Iterable[Proposal], context: SearchContext)
 
 
 def _wait_for_key(valid_keys: Collection[str]) -> str:
-    """Returns "q" at the end of the input."""
+    """Wait until one of the valid keys is pressed, and return it. Return "q" at the end of the input."""
     while True:
         try:
             key = typer.getchar().lower()

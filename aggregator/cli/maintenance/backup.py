@@ -110,7 +110,11 @@ def restore_backup(
 
 
 def _describe_lack(path: Path, manifest: backups.Manifest) -> str:
-    """An earlier backup is never taken instead, because it would bring back the stories of later takedowns."""
+    """Return a warning with advice if the backup lacks stories, or else an empty string.
+
+    An earlier backup is only suggested and never taken instead, because it would bring back the stories of later
+    takedowns.
+    """
     if not backups.lacks_stories(path, manifest):
         return ""
     warning = "warning: this backup lacks stories, because its index was not whole when it was made"

@@ -202,7 +202,7 @@ def _make_takedowns(config: Config, index: Index, targets: Sequence[str], reason
 
 
 def _site_exists(config: Config, index: Index, site: str) -> bool:
-    """Whether the site has stories, pages in the page log or a spider, or has been taken down."""
+    """Return whether the site has stories, pages in the page log or a spider, or has been taken down."""
     if any(takedown.is_site and takedown.what == site for takedown in load_takedowns(index)):
         return True
     stories = index.scan(including_hidden(Exact("site", site)))

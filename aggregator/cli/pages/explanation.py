@@ -109,7 +109,7 @@ def _extracted_fields(story: Story) -> Iterator[tuple[str, str]]:
 
 
 def _candidates_table(candidates: Iterable[Note]) -> Table:
-    """The candidate values of each field, which one was chosen, and why."""
+    """Build a table of each field's candidate values, which shows which one was chosen and why."""
     table = make_table("field", "", "value", "source", "confidence", "reason")
     for field, field_candidates in groupby(candidates, key=lambda candidate: candidate.field):
         for position, candidate in enumerate(field_candidates):
@@ -127,7 +127,7 @@ def _candidates_table(candidates: Iterable[Note]) -> Table:
 
 
 def _people_table(story: Story) -> Table:
-    """Each person's mentions, with the rule that recognised them."""
+    """Build a table of each person's mentions, with the rule that recognised them."""
     table = make_table("person", "role", "salience", "position", "text", "rule", "confidence")
     for person in story.people:
         person_cells: tuple[str, ...] = (person.name, person.role, f"{person.salience:.2f}")
@@ -142,7 +142,7 @@ def _people_table(story: Story) -> Table:
 
 
 def _credits_table(story: Story) -> Table:
-    """The credited outlets, with the words that credit them and the claim."""
+    """Build a table of the credited outlets, with the words that credit them and the claim."""
     table = make_table("outlet", "kind", "position", "text", "cue", "claim", "")
     for credit in story.attributions:
         text = story.title if credit.field == "title" else story.body
@@ -154,7 +154,7 @@ def _credits_table(story: Story) -> Table:
 
 
 def diff_bodies(body: str, baseline: Sequence[str]) -> Text:
-    """A diff from the lines that plain trafilatura extracts (*baseline*) to the paragraphs of the pipeline's body."""
+    """Return a diff from the lines that plain trafilatura extracts (*baseline*) to the pipeline's paragraphs."""
     ours = [sanitize(paragraph) for paragraph in body.split("\n\n") if paragraph]
     theirs = [sanitize(line) for line in baseline]
     diff = Text("\ncompared with plain trafilatura: ", "bold")

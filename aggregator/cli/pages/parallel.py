@@ -18,9 +18,9 @@ QUEUED_PAGES_PER_PROCESS = 8  # enough to keep a process busy, few enough to bou
 
 
 def process_pages(config: Config, pages: Iterable[PageInput]) -> Iterator[dict[str, Any]]:
-    """One JSON record per page, in input order. A failing page gets an `error` and doesn't stop the others.
+    """Run pages through the pipeline in parallel, and yield one JSON record per page, in input order.
 
-    Raises BadSetting if the pipeline cannot start.
+    A failing page gets an `error` and doesn't stop the others. Raises BadSetting if the pipeline cannot start.
     """
     pending: deque[tuple[PageInput, Future[Story] | None]] = deque()
     with closing(ReaderPool(config)) as pool:

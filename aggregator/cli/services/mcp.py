@@ -40,7 +40,10 @@ def serve_mcp(
 
 
 def _enter_project(folder: Path) -> None:
-    """An assistant starts the command in a folder of its own, and not every assistant lets you choose it."""
+    """Change the working directory to the project's folder. Raises BadInput if it is not a project.
+
+    An AI assistant starts the command in a folder of its own, and not every assistant lets you choose it.
+    """
     if not folder.is_dir() or not project.is_inside_project(folder.resolve()):
         raise BadInput(
             f"--project: {str(folder)!r} is not a project; give the folder with scrapy.cfg, settings/ and pipelines/"

@@ -43,7 +43,7 @@ def show_schedule(output_format: ListFormat = "table") -> None:
 
 
 def measure_lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:
-    """How far each job is behind schedule, for the metrics. Raises BadSetting, IndexUnavailable."""
+    """Return how far each job is behind schedule, for the metrics. Raises BadSetting or IndexUnavailable."""
     return build_plan(config).lags(index, now)
 
 

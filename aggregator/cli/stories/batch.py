@@ -47,7 +47,7 @@ def run_queries(
 
 @contextmanager
 def _open_context(config: Config, stories_file: str | None) -> Iterator[SearchContext]:
-    """A context with the project's index or, if a file is given, with a temporary index of its stories."""
+    """Open a search context on the project's index or, if a file is given, on a temporary index of its stories."""
     if stories_file is None:
         with open_project_index(config) as index:
             yield make_context(config, index)

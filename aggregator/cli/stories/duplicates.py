@@ -43,7 +43,10 @@ def score(
 
 
 def _load_documents(path: Path) -> dict[Any, tuple[StoryText, WindowStory]]:
-    """Each document's text and weighted keywords, by id. Raises BadInput at the first invalid line."""
+    """Read a JSON Lines file, and return each document's text and weighted keywords, by id.
+
+    Raises BadInput at the first invalid line.
+    """
     documents = {}
     window = StoryWindow()
     for line in _read_lines(path):

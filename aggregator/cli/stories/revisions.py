@@ -46,7 +46,7 @@ def print_diffs(story: Story, clock: Clock, console: Console) -> None:
 
 
 def diffs_to_json(story: Story) -> list[dict[str, Any]]:
-    """The diffs between consecutive revisions, with unchanged passages in full."""
+    """Return the diffs between a story's consecutive revisions as JSON values, with unchanged passages in full."""
     return [
         {
             "from": before.number,
@@ -60,13 +60,16 @@ def diffs_to_json(story: Story) -> list[dict[str, Any]]:
 
 
 def format_edit(edit: Edit) -> str:
-    """The kind of an edit, and how much of the text it changed."""
+    """Return a phrase that gives the kind of an edit, and how much of the text it changed."""
     description = f"{edit.kind}, {edit.share:.1%} of the words"
     return f"{description} (minor)" if edit.is_minor else description
 
 
 def _revision_pairs(story: Story) -> Iterator[tuple[Revision, Revision, Edit | None]]:
-    """Consecutive revisions with the edit between them. It is None if revisions in between are no longer stored."""
+    """Yield each pair of consecutive revisions with the edit between them.
+
+    The edit is None if revisions in between are no longer stored.
+    """
     edits = {edit.number: edit for edit in story.edits}
     for before, after in pairwise(all_revisions(story)):
         yield before, after, edits.get(after.number)

@@ -92,7 +92,10 @@ class SearchPrinter:
 
 
 def _query_notes(result: SearchResult, context: SearchContext) -> Iterator[str]:
-    """How the query was interpreted: the aliases in it, any warnings, and a paraphrase if it is not just words."""
+    """Yield notes on how the query was interpreted.
+
+    They give the aliases in it, any warnings, and a paraphrase if the query is not just words.
+    """
     for alias in result.interpretation.names:
         people = [name for _, name in alias.people]
         if alias.is_used and not alias.meant and alias.text.casefold() != people[0].casefold():

@@ -157,7 +157,7 @@ def _format_people(people: Iterable[TaggedPerson | UnlinkedName]) -> str:
 
 
 def _format_removal(story: Story, clock: Clock) -> str:
-    """When the story disappeared from its site, and how that was detected. Empty if it is still there."""
+    """Return when the story disappeared from its site and how that was detected, or "" if it is still there."""
     if story.removed is None:
         return ""
     reasons = dict.fromkeys(absence.reason for absence in story.absences if absence.at >= story.removed)

@@ -39,7 +39,10 @@ class JsonFormatter(logging.Formatter):
     """Formats a record as a JSON object: time, level, event, logger, site, run, and the message's own fields."""
 
     def format(self, record: logging.LogRecord) -> str:
-        """An exception adds its message and stack frames, without source lines."""
+        """Format a log record as one line of JSON.
+
+        An exception adds its message and stack frames, without source lines.
+        """
         fields: dict[str, Any] = {
             "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname,

@@ -37,7 +37,7 @@ def print_message(text: str) -> None:
 
 
 def stdout_console() -> Console:
-    """A console that uses colours and wraps lines only if stdout is a terminal."""
+    """Return a console that uses colours and wraps lines only if stdout is a terminal."""
     console = Console(highlight=False, markup=False, emoji=False)
     if not console.is_terminal:
         console.width = PIPE_WIDTH

@@ -11,19 +11,19 @@ from aggregator.utils.printable import sanitize
 
 
 def format_authors(story: Story) -> str:
-    """The authors, each with the URL of their profile page if there is one."""
+    """Return the story's authors as one string, each with the URL of their profile page if there is one."""
     urls = story.author_urls
     return ", ".join(f"{name} ({urls[name]})" if urls.get(name) else name for name in story.authors)
 
 
 def format_label(story: Story) -> str:
-    """The story's label with its quoted sentence and outlet. Empty if readers are shown none."""
+    """Format the story's label with its quoted sentence and outlet, or return "" if readers are shown none."""
     outlet = story.publisher or story.site or urlsplit(story.url).hostname or "this page"
     return format_shown_label(story, outlet, story.title)
 
 
 def format_media(story: Story) -> str:
-    """The images and videos with their captions and credits."""
+    """Return the story's images and videos as one string, with their captions and credits."""
     descriptions = []
     for media in story.media:
         credit = f"({media.credit})" if media.credit else ""
@@ -32,7 +32,7 @@ def format_media(story: Story) -> str:
 
 
 def label_fields(evidence: Evidence | None) -> dict[str, str | None]:
-    """The JSON fields `label`, `sentence` and `speaker`, as in exports."""
+    """Return the JSON fields `label`, `sentence` and `speaker` for the evidence, as in exports."""
     if evidence is None:
         return {"label": None, "sentence": None, "speaker": None}
     return {"label": evidence.label, "sentence": evidence.sentence, "speaker": evidence.speaker or None}

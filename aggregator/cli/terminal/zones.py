@@ -10,7 +10,10 @@ used_zones: set[tzinfo] = set()  # of the times that the running command has for
 
 
 def print_zone_note() -> None:
-    """Only on a terminal, and only for a zone that is not the machine's."""
+    """Print a note that names the time zone of the times that the command has printed.
+
+    The note appears only on a terminal, and only for a zone that is not the machine's.
+    """
     while used_zones:
         zone = used_zones.pop()
         if sys.stdout.isatty() and not is_machine_zone(zone):
