@@ -10,10 +10,10 @@ from aggregator.clusters.window import MAX_SPAN, ClusterInput
 
 
 def assign_events(stories: Iterable[ClusterInput]) -> Mapping[str, str]:
-    """The event id of each story, by story id.
+    """Group stories into events, and return the event id of each story, by story id.
 
-    Stories are processed day by day, so that the words of each day are weighted by the days before it. Stories without
-    a date come first.
+    Stories are processed day by day, so that the words of each day are weighted by the days before it. Stories
+    without a date come first.
     """
     event_ids: dict[str, str] = {}
     recent: list[ClusterInput] = []

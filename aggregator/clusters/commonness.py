@@ -13,13 +13,13 @@ MAX_WEIGHT = 8.0  # of a word that is not in the table: -ln of one story in 3,00
 
 
 def weight(word: str) -> float:
-    """The weight of a word's base form, from 0 (in every story) to MAX_WEIGHT."""
+    """Return how rare a word's base form is in the news, as a weight from 0 (in every story) to MAX_WEIGHT."""
     return table().get(word, MAX_WEIGHT)
 
 
 @cache
 def table() -> dict[str, float]:
-    """The weights by base form. The table covers most words of an English text, apart from names."""
+    """Load the weights of words, by base form. The table covers most words of an English text, apart from names."""
     weights: dict[str, float] = {}
     for line in DATA.read_text("utf-8").splitlines():
         value, *words = line.split()

@@ -26,7 +26,7 @@ Halves = tuple[tuple[int, ...], tuple[int, ...]]
 
 
 def split_in_two(profiles: Sequence[Profile]) -> Halves | None:
-    """The indexes of the stories of each of two events. None if all stories are about one event."""
+    """Split stories into two events and return the indexes of each, or None if all are about one event."""
     original_of = _find_originals(profiles)
     originals = sorted(set(original_of))
     if len(originals) < MIN_STORIES:
@@ -48,7 +48,10 @@ def split_in_two(profiles: Sequence[Profile]) -> Halves | None:
 
 
 def _find_originals(profiles: Sequence[Profile]) -> list[int]:
-    """For each story, the index of the first story that it duplicates, or its own. A duplicate is no new evidence."""
+    """Return, for each story, the index of the first story that it duplicates, or else its own index.
+
+    This is needed because a duplicate is no new evidence.
+    """
     term_sets = [frozenset(profile.lookup) for profile in profiles]
     original_of: list[int] = []
     for index, terms in enumerate(term_sets):
@@ -62,7 +65,10 @@ def _find_originals(profiles: Sequence[Profile]) -> list[int]:
 
 
 def _similarity_matrix(profiles: Sequence[Profile]) -> Matrix:
-    """The cosines of the stories' names, each weighted by its rarity among these stories."""
+    """Return the cosine similarity of each pair of stories, computed from their names.
+
+    Each name is weighted by its rarity among these stories.
+    """
     counts = Counter(name for profile in profiles for name in profile.names)
     total = len(profiles) + SMOOTHING_STORIES
     rarity = {name: math.log(total / count) for name, count in counts.items() if count > 1}
@@ -78,7 +84,10 @@ def _name_vector(profile: Profile, rarity: Mapping[str, float]) -> Mapping[str, 
 
 
 def _bisect(similarities: Matrix) -> list[bool]:
-    """The sign of each story on the first principal component, found by power iteration."""
+    """Split the stories into two groups, and return True or False for each story to say which it is in.
+
+    The group is the story's sign on the first principal component, which is found by power iteration.
+    """
     size = len(similarities)
     means = [sum(row) / size for row in similarities]
     grand_mean = sum(means) / size

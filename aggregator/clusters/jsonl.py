@@ -53,7 +53,7 @@ def _check_id(value: object) -> str | int:
 
 
 def _encode_id(story_id: str | int) -> str:
-    """A string that keeps 1 and "1" apart."""
+    """Encode a story id as a string, with a prefix that keeps 1 and "1" apart."""
     return f"n{story_id}" if isinstance(story_id, int) else f"t{story_id}"
 
 

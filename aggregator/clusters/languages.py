@@ -23,7 +23,7 @@ ROOT_CACHE_SIZE = 20_000
 
 
 def find_translations(window: StoryWindow, story: WindowStory) -> list[WindowStory]:
-    """The stories in other languages from about the same time that share most of this one's names."""
+    """Return the stories in other languages from about the same time that share the most names with this one."""
     names = story.names
     shared: dict[WindowStory, int] = defaultdict(int)
     for name in nlargest(LOOKUP_NAMES, names, key=names.__getitem__):
@@ -34,7 +34,7 @@ def find_translations(window: StoryWindow, story: WindowStory) -> list[WindowSto
 
 
 def root_vector(stories: Iterable[WindowStory]) -> Mapping[str, float]:
-    """The sum of the stories' terms without accents and endings, as a vector of length 1."""
+    """Return the sum of the stories' terms, without accents and endings, as a vector of length 1."""
     weights: dict[str, float] = defaultdict(float)
     names: set[str] = set()
     for story in stories:
@@ -47,7 +47,7 @@ def root_vector(stories: Iterable[WindowStory]) -> Mapping[str, float]:
 
 
 def root_similarity(first: Mapping[str, float], second: Mapping[str, float]) -> float:
-    """The cosine of two root vectors, 0..1."""
+    """Return the cosine of two root vectors, from 0 to 1. It is 0 if they share fewer than MIN_SHARED_ROOTS roots."""
     shared = first.keys() & second.keys()
     return math.fsum([first[root] * second[root] for root in shared]) if len(shared) >= MIN_SHARED_ROOTS else 0.0
 

@@ -4,7 +4,10 @@ LEAD_CHARS = 1_200  # about six paragraphs, with their captions
 
 
 def lead_of(body: str) -> str:
-    """The start of a text, up to the end of a word. A summary or a short story is all lead."""
+    """Return the start of a text, at most LEAD_CHARS long and cut at the end of a word.
+
+    A summary or a short story is returned whole.
+    """
     if len(body) <= LEAD_CHARS:
         return body
     end = body.rfind(" ", LEAD_CHARS // 2, LEAD_CHARS + 1)

@@ -36,12 +36,15 @@ def strip_dateline(text: str) -> str:
 
 
 def skip_front_matter(body: str, title: str) -> str:
-    """The start of the body on one line, without a repeated headline, byline, place or date."""
+    """Return the start of the body on one line, without a repeated headline, byline, place or date."""
     return " ".join(opening_paragraphs(body, title))
 
 
 def opening_paragraphs(body: str, title: str) -> list[str]:
-    """Like `skip_front_matter`, by paragraph. A dateline may also follow a standfirst."""
+    """Return the first paragraphs of the body, without a repeated headline, byline, place or date.
+
+    A dateline is also removed if it follows a standfirst.
+    """
     unwrapped = _BREAK_IN_SENTENCE.sub(" ", body[:SEARCH_CHARS])
     lines = [" ".join(line.split()) for line in unwrapped.splitlines() if line.strip()]
     first = next((number for number, line in enumerate(lines) if _is_prose(line, title)), 0)
@@ -63,7 +66,7 @@ def _is_prose(line: str, title: str) -> bool:
 
 
 def _is_front_matter(sentence: str, title: str) -> bool:
-    """Whether it is the headline, a byline, a date, a picture credit or the label of a button."""
+    """Return whether a sentence is the headline, a byline, a date, a picture credit or the label of a button."""
     if title and comparison_key(sentence) == comparison_key(title):
         return True
     return any(pattern.fullmatch(sentence) for pattern in (_BYLINE, DATELINE, PHOTO_CREDIT, UI_LABEL))

@@ -35,12 +35,15 @@ class StoryText(ShingledText):
 
 
 def is_duplicate(first: StoryText, second: StoryText, cosine: float) -> bool:
-    """Whether one text was derived from the other, and neither has news of its own. See `duplicate_probability`."""
+    """Return whether one text was derived from the other, and neither has news of its own.
+
+    See `duplicate_probability`.
+    """
     return duplicate_probability(first, second, cosine) >= NEAR_DUPLICATE and has_same_news(first, second)
 
 
 def has_same_news(first: StoryText, second: StoryText) -> bool:
-    """Whether a reader of either story misses no news of the other. Only for texts that overlap."""
+    """Return whether a reader of either story misses no news of the other. Use this only for texts that overlap."""
     headline = comparison_key(first.title)
     if headline and headline == comparison_key(second.title):
         return True
@@ -48,7 +51,7 @@ def has_same_news(first: StoryText, second: StoryText) -> bool:
 
 
 def adds_news(story: StoryText, other: StoryText) -> bool:
-    """Whether the headline and the opening of a story say something that the other does not."""
+    """Return whether the headline and the opening of a story say something that the other does not."""
     if story.top != other.top and changes_claim(story, other):
         return True
     new_words = stems(story.title) - stems(other.title)
@@ -61,14 +64,21 @@ def adds_news(story: StoryText, other: StoryText) -> bool:
 
 
 def is_rewrite(new: StoryText, old: StoryText, kind: str) -> bool:
-    """A new headline above the same text brings no news, unless it is all that we have. kind: that of the story."""
+    """Return whether the new text of a story has a different headline and brings news that the old text lacks.
+
+    A new headline above the same text brings no news, unless the headline is all that we have.
+    kind: the kind of the story.
+    """
     if new.title == old.title:
         return False
     return (new.top != old.top and adds_news(new, old)) or (kind == HEADLINE and changes_claim(new, old))
 
 
 def changes_claim(story: StoryText, other: StoryText) -> bool:
-    """Whether the headline has a negation that the other lacks, or a major happening that even its opening lacks."""
+    """Return whether a story's headline has a negation or a major happening that the other story lacks.
+
+    A negation is looked for in the other's headline, and a happening in both its headline and its opening.
+    """
     if is_negated(story.title) and not is_negated(other.title):
         return True
     kinds = set(detect_happenings(story.title)).difference(detect_happenings(other.title), detect_happenings(other.top))

@@ -80,7 +80,7 @@ class ThreadWriter:
         self._record("merges", None)
 
     def build_missing(self) -> Iterator[int]:
-        """Thread the stories that an earlier release stored without a thread, a week at a time and oldest first.
+        """Assign threads to the stories that an earlier release stored without one, a week at a time, oldest first.
 
         After each week it yields the number of that week's stories.
         """
@@ -97,7 +97,10 @@ class ThreadWriter:
             yield count
 
     def _build_between(self, since: datetime, until: datetime) -> int:
-        """Thread the stories of a period, and return their number. They may join the threads of earlier stories."""
+        """Assign the stories of a period to threads, save the changes, and return the number of stories.
+
+        They may join the threads of earlier stories.
+        """
         grouper = ThreadGrouper(read_pins(self._store))
         newest_first = self._assignments.clustered_between(since - SPAN, until)
         stories = islice(newest_first, MAX_LOADED_STORIES)

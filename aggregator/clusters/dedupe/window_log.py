@@ -57,5 +57,5 @@ def read_changes(store: KeyValueStore) -> Changes:
 
 
 def clear_changes(store: KeyValueStore) -> None:
-    """Empty the log, which makes every window file invalid."""
+    """Empty the log of changed stories, which makes every window file invalid."""
     WINDOW_LOG.update(store, KIND, lambda stored: {} if stored else None)

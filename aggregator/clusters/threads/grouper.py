@@ -39,7 +39,7 @@ class _Group:
     cached_summary: tuple[int, GroupSummary] | None = None
 
     def summary(self, day: float) -> GroupSummary:
-        """The summary of the stories around a day."""
+        """Return the summary of the group's stories that are within SPAN_DAYS of a day."""
         if self.cached_summary is None or self.cached_summary[0] != int(day):
             start, end = _span(self.stories, day)
             self.cached_summary = int(day), GroupSummary.from_stories(self.stories[start:end])
@@ -89,7 +89,7 @@ class ThreadGrouper:
         self.restore(story_id, event, thread, story)
 
     def restore(self, story_id: str, event: str, thread: str | None, story: ThreadStory | None) -> None:
-        """Like `load`, for a story that the postings already have."""
+        """Put a stored story into its event and thread, as `load` does, when it is already in the postings."""
         self._stored[story_id] = thread
         if story_id in self._event_of:
             thread = self._groups[self._event_of[story_id]].thread
@@ -117,7 +117,7 @@ class ThreadGrouper:
             self._join(group, best, story.day)
 
     def collect_changes(self) -> ThreadChanges:
-        """What has changed since the last call."""
+        """Return the changes of stories' threads, and the merges of threads, since the last call."""
         threads: dict[str, str | None] = {}
         for event in self._changed_events & self._groups.keys():
             thread = self._groups[event].thread
@@ -158,7 +158,7 @@ class ThreadGrouper:
             del group.stories[bisect_left(group.stories, story)]
 
     def _candidates(self, story: ThreadStory, own: _Group) -> list[_Group]:
-        """The groups that share most people and terms with a story. A person counts as two terms."""
+        """Return the other groups that share the most people and terms with a story. A person counts as two terms."""
         votes: defaultdict[_Group | str, float] = defaultdict(float)
         member: dict[_Group | str, str] = {}  # the id of one story of each group
         for key in lookup_keys(story):
@@ -176,7 +176,10 @@ class ThreadGrouper:
         return [self._groups[self._event_of[id]] for id in ids]
 
     def _groups_of(self, ids: Sequence[str]) -> dict[str, _Group | str]:
-        """The group of each story that is compared. One that is not loaded is named by its thread or event."""
+        """Return the group of each of these stories, by story id, leaving out those that are not compared.
+
+        For a story that is not loaded, the id of its thread or event stands in for the group.
+        """
         if self._read_places is None:
             self._by_key.load_stories(ids)
         unloaded = [id for id in ids if id not in self._event_of]
@@ -186,7 +189,11 @@ class ThreadGrouper:
         return {id: names.get(id) or self._groups[self._event_of[id]] for id in compared}
 
     def _margin(self, first: _Group, second: _Group, day: float) -> float:
-        """Like `link_margin`, but a corrected thread never merges, and an event that was taken out stays alone."""
+        """Return by how much two groups are more similar than they must be to join, or a negative number if less.
+
+        This is `link_margin`, except that a corrected thread never merges, and an event that an editor took out of its
+        thread stays alone.
+        """
         are_threads = bool(first.thread and second.thread)
         if any(group.is_edited and (are_threads or not group.thread) for group in (first, second)):
             return -1.0
@@ -197,7 +204,7 @@ class ThreadGrouper:
         return end - start
 
     def _join(self, first: _Group, second: _Group, day: float) -> None:
-        """The larger thread keeps its id."""
+        """Merge two groups into one thread. If both are threads already, the larger one keeps its id."""
         absorbed, group = sorted((first, second), key=lambda group: (bool(group.thread), group.summary(day).size))
         if group.thread is None:
             group.thread = new_thread_id(*sorted(group.events | absorbed.events))
@@ -215,16 +222,16 @@ class ThreadGrouper:
 
 
 def new_thread_id(*parts: str) -> str:
-    """An id that depends only on what started the thread."""
+    """Return the id for a new thread, which is a hash of what started the thread and depends on nothing else."""
     return hashlib.sha256(" ".join(parts).encode()).hexdigest()[:ID_CHARS]
 
 
 def lookup_keys(story: ThreadStory) -> Sequence[str]:
-    """The people and terms under which a story is indexed."""
+    """Return the people and terms under which a story is indexed."""
     return [*dict.fromkeys((*story.people, *story.terms[:LOOKUP_TERMS]))]
 
 
 def _span[T](stories: Sequence[T], day: float, key: Callable[[T], float] = _day) -> tuple[int, int]:
-    """The slice of the sorted stories that are within SPAN_DAYS of a day, in whole days."""
+    """Return the start and end index of the sorted stories that are within SPAN_DAYS of a day, in whole days."""
     midnight = float(int(day))
     return bisect_left(stories, midnight - SPAN_DAYS, key=key), bisect_left(stories, midnight + SPAN_DAYS, key=key)

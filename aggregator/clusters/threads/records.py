@@ -9,7 +9,7 @@ MAX_MERGE_DEPTH = 50
 
 
 def current_thread_id(store: KeyValueStore, thread: str) -> str:
-    """The id that a thread has now. It differs from the given one if the thread has merged into another."""
+    """Return the id that a thread has now. It differs from the given one if the thread has merged into another."""
     for _ in range(MAX_MERGE_DEPTH):
         into = MERGES.get(store, thread)
         if into is None:
@@ -26,5 +26,5 @@ def forget_merge(store: KeyValueStore, ended: str, into: str | None) -> None:
 
 
 def read_pins(store: KeyValueStore) -> dict[str, str | None]:
-    """The thread that an editor chose, or None, by event id."""
+    """Return the thread that an editor chose for each event, by event id. None means no thread."""
     return {event: thread and current_thread_id(store, thread) for event, thread in PINS.read(store).items()}

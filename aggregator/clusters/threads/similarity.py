@@ -60,7 +60,7 @@ class ThreadStory:
     def build(
         cls, story_id: str, at: datetime, profile: Profile, people: Sequence[str], happenings: Collection[str]
     ) -> Self:
-        """The compact form of a stored story."""
+        """Build the compact form of a stored story, with only its heaviest terms, its first people and its matters."""
         ranked = sorted((-weight, term) for term, weight in profile.terms.items() if term not in profile.people)
         heaviest = ranked[:MAX_TERMS]
         scale = VECTOR_LENGTH / (math.hypot(*(weight for weight, _ in heaviest)) or 1)
@@ -92,7 +92,10 @@ class GroupSummary:
 
     @classmethod
     def from_stories(cls, stories: Sequence[ThreadStory]) -> Self:
-        """stories: at least one, sorted."""
+        """Summarise the terms, people, matters and time span of a group of stories.
+
+        stories: at least one, sorted by time.
+        """
         latest = stories[-MAX_SUMMED_STORIES:]
         vector: defaultdict[str, int] = defaultdict(int)
         for story in latest:
@@ -110,9 +113,9 @@ class GroupSummary:
 
 
 def link_margin(first: GroupSummary, second: GroupSummary, count_stories: Callable[[str], int]) -> float:
-    """By how much two groups are more similar than they must be to join; negative if they stay apart.
+    """Return by how much two groups are more similar than they must be to join. It is negative if they stay apart.
 
-    count_stories: the number of all stories about a person in the same period.
+    count_stories: gives the number of all stories about a person in the same period.
     """
     small, large = (first, second) if first.size <= second.size else (second, first)
     silence_days = max(0.0, small.first_day - large.last_day, large.first_day - small.last_day)
@@ -136,7 +139,7 @@ def link_margin(first: GroupSummary, second: GroupSummary, count_stories: Callab
 
 
 def _people_similarity(first: GroupSummary, second: GroupSummary, count_stories: Callable[[str], int]) -> float:
-    """The cosine of the groups' people. Somebody who is always in the news counts less."""
+    """Return the cosine similarity of two groups' people. Somebody who is always in the news counts less."""
     one, other = (
         {person: share / math.log(3 + count_stories(person)) for person, share in group.people.items()}
         for group in (first, second)
