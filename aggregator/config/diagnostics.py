@@ -60,7 +60,10 @@ def find_misspelled_settings(settings: Collection[str], valid_names: Collection[
 
 
 def _is_one_letter_away(name: str, other: str) -> bool:
-    """Whether a letter is wrong, added, missing or swapped with the next. RapidFuzz would slow down every start."""
+    """Return whether two names differ at most by one letter that is wrong, added, missing or swapped with the next.
+
+    RapidFuzz is not used, because it would slow down every start.
+    """
     while name and name[:1] == other[:1]:
         name, other = name[1:], other[1:]
     is_swapped = name[:2] == other[:2][::-1] and name[2:] == other[2:]
@@ -68,7 +71,10 @@ def _is_one_letter_away(name: str, other: str) -> bool:
 
 
 def _has_own_prefix(name: str, setting: str) -> bool:
-    """Whether a name is the project's own, such as MY_TIMEZONE. Our prefix belongs only in the environment."""
+    """Return whether a name is a setting's name with a prefix of the project's own, such as MY_TIMEZONE.
+
+    The prefix AGGREGATOR_ does not count, because it belongs only in the environment.
+    """
     return name.endswith(f"_{setting}") and not name.startswith(PREFIX)
 
 
@@ -79,7 +85,7 @@ def warn_misspelled(name: str, intended: str) -> None:
 
 
 def format_validation_error(error: Any) -> str:
-    """The message for one item of pydantic's `ValidationError.errors()`. It never includes a secret."""
+    """Return the message for one item of pydantic's `ValidationError.errors()`. It never includes a secret."""
     message = MESSAGES.get(error["type"], error["msg"].removeprefix("Value error, "))
     if not error["loc"]:  # a conflict between two settings: the input holds all settings, including passwords
         return f"{message}; change one of them in settings/ or the environment"

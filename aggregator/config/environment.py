@@ -7,6 +7,6 @@ PREFIX: Final = "AGGREGATOR_"
 
 
 def read_environment() -> dict[str, str]:
-    """The settings in the environment by their upper-case names. Empty variables are left out."""
+    """Return the settings in AGGREGATOR_ environment variables, by upper-case name. Empty variables are left out."""
     variables = ((name.upper(), text) for name, text in os.environ.items() if text)
     return {name.removeprefix(PREFIX): text for name, text in variables if name.startswith(PREFIX)}

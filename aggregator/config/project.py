@@ -69,24 +69,25 @@ _README = """# A celebrity-news aggregator
 
 
 def find(start: Path) -> Path:
-    """The nearest project at or above *start*, or the default project if there is none."""
+    """Return the folder of the nearest project at or above *start*, or of the default project if there is none."""
     return next((folder for folder in (start, *start.parents) if is_project(folder)), SHIPPED)
 
 
 def is_project(folder: Path) -> bool:
-    """Whether the directory has scrapy.cfg, settings/ and pipelines/."""
+    """Return whether the directory has scrapy.cfg, settings/ and pipelines/."""
     return all((folder / part).exists() for part in PARTS)
 
 
 def is_inside_project(folder: Path) -> bool:
-    """Whether the directory or one of its parents is a project."""
+    """Return whether the directory or one of its parents is a project."""
     return any(is_project(candidate) for candidate in (folder, *folder.parents))
 
 
 def home(start: Path | None = None) -> Path:
-    """The base directory for relative paths in settings.
+    """Return the base directory for relative paths in settings.
 
-    This is the project. For the default project of a wheel it is *start*, so nothing is written into the package.
+    This is the project's folder. For the default project of a wheel it is *start*, so that nothing is written into
+    the package.
     """
     start = (start or Path.cwd()).resolve()
     folder = find(start)
