@@ -181,7 +181,10 @@ class Backfill:
                 await self._walk([source], is_guess=True)
 
     async def _walk(self, sources: Iterable[Source], *, is_guess: bool = False) -> bool:
-        """Page through feeds or listings side by side. Return whether there are any, and all have reached the day."""
+        """Page back through feeds or listings side by side, always advancing the one that is at the latest date.
+
+        Return whether there are any, and all of them have reached the day at which the backfill starts.
+        """
         lists = [PagedList(source, self._lists, self.pages, self.report, is_guess=is_guess) for source in sources]
         while unfinished := [paged_list for paged_list in lists if paged_list.url]:
             await max(unfinished, key=lambda paged_list: paged_list.position).advance()

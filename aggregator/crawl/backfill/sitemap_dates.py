@@ -70,7 +70,10 @@ def date_series(series: Sequence[Link]) -> list[Link]:
 
 
 def _date_by_name(series: Sequence[Link]) -> list[Link]:
-    """Date a series whose URLs all have a date."""
+    """Return the sitemaps of a series with `published` set to the latest time that the date in each URL allows.
+
+    All URLs of the series must have a date.
+    """
     periods = [_find_sitemap_period(sitemap.url) for sitemap in series]
     precision = min(map(len, periods))
     periods = [period[:precision] for period in periods]
@@ -95,7 +98,11 @@ def _date_by_name(series: Sequence[Link]) -> list[Link]:
 
 
 def _date_by_lastmod(series: Sequence[Link], period: _Period) -> list[Link]:
-    """Date a series whose URLs all have the same date. A day in them is when they were made."""
+    """Return the sitemaps of a series whose URLs all have the same date, each dated by its <lastmod>.
+
+    One without a <lastmod> gets the end of the year or month in its URL. A day in the URLs is not used, because it
+    only says when the sitemaps were made.
+    """
     named_end = _end_of(period) if len(period) < 3 else None
     return [replace(sitemap, published=sitemap.published or named_end) for sitemap in series]
 

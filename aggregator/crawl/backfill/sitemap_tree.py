@@ -154,7 +154,10 @@ class SitemapTree:
         return parent.source if parent and self._lists.poller.scope_for(own) else own
 
     def _drop_stale_dates(self, sitemaps: list[Link]) -> list[Link]:
-        """If all sitemaps claim to be older than the day, doubt the newest. Some indexes never update their dates."""
+        """Return the sitemaps, with the newest date removed if all claim to be older than the backfill's first day.
+
+        Some sitemap indexes never update their dates.
+        """
         newest = max((link.published or self._report.began for link in sitemaps), default=None)
         if not is_plainly_older(newest, self._report.since):
             return sitemaps

@@ -30,7 +30,7 @@ class SourceActivity:
     folders: tuple[str, ...] = ()
 
     def is_quiet(self, now: datetime, factor: float = 1.0) -> bool:
-        """Whether it has listed nothing new for *factor* times its longest usual silence.
+        """Return whether the source has listed nothing new for *factor* times its longest usual silence.
 
         If all sources of a site are quiet, the crawl looks for another. If only some are, it doesn't, and reports them
         only after a longer silence (REPORT_FACTOR in `sources.py`).
@@ -39,7 +39,10 @@ class SourceActivity:
 
 
 def measure_activity(source_url: str, story_urls: Collection[str], dates: Sequence[datetime]) -> SourceActivity:
-    """dates: of the source's stories; at least one."""
+    """Measure when a source last listed a story, how long it may stay silent, and which section it covers.
+
+    dates: those of the source's stories; at least one.
+    """
     recent = sorted(dates)[-RECENT_STORIES:]
     interval = (recent[-1] - recent[0]) / max(len(recent) - 1, 1)
     patience = min(max(MISSING_STORIES * interval, MIN_SILENCE), MAX_SILENCE)
@@ -49,7 +52,7 @@ def measure_activity(source_url: str, story_urls: Collection[str], dates: Sequen
 
 
 def is_in_section(url: str, section: str) -> bool:
-    """Every URL is in the empty section."""
+    """Return whether the section is a segment of the URL's path. Every URL is in the empty section."""
     return not section or section in urlsplit(url).path.lower().split("/")
 
 

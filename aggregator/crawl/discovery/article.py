@@ -29,7 +29,10 @@ def page_from_feed(link: str, site: str, now: datetime, headline: Headline, text
 
 
 def _is_teaser(text: str, story_url: str) -> bool:
-    """Whether the text ends in a link to its own story, such as "Continue reading". Pictures and credits may follow."""
+    """Return whether the text ends in a link to its own story, such as "Continue reading".
+
+    Pictures and credits may follow the link.
+    """
     anchor, _, rest = text[text.rfind("<a ") :].partition("</a>")
     same_paragraph, _, credit = rest.partition("</p>")
     href = _HREF.match(anchor)

@@ -44,9 +44,10 @@ class SourceCandidates:
 
 
 def discover(body: bytes, url: str, robots: str = "", content_type: str = "") -> SourceCandidates:
-    """The candidates on a home or section page, and in the text of robots.txt. None of them is fetched.
+    """Return the possible feeds, sitemaps and listings found on a home or section page and in robots.txt.
 
-    The page itself is a listing if it links to enough stories. Raises UnreadableSource if it is not HTML.
+    None of them is fetched. The page itself is a listing if it links to enough stories. Raises UnreadableSource if
+    it is not HTML.
     """
     try:
         page = parse_html(body, content_type, url)
@@ -70,36 +71,42 @@ def discover(body: bytes, url: str, robots: str = "", content_type: str = "") ->
 
 
 def default_candidates(robots: str, url: str) -> SourceCandidates:
-    """The candidates of a site whose home page cannot be fetched."""
+    """Return the usual feed URLs and the sitemaps in robots.txt, for a site whose home page cannot be fetched."""
     section_feed = f"{url.partition('?')[0].rstrip('/')}/feed/"
     return SourceCandidates(_same_site_urls([section_feed, *COMMON_FEED_PATHS], url), find_sitemaps(robots, url))
 
 
 def find_sitemaps(robots: str, url: str) -> tuple[str, ...]:
-    """The sitemaps in robots.txt, news sitemaps first, and then /sitemap.xml. They may be on another host."""
+    """Return up to MAX_CANDIDATES sitemap URLs: those in robots.txt, news sitemaps first, and then /sitemap.xml.
+
+    They may be on another host.
+    """
     hrefs = sorted([*_SITEMAP_LINE.findall(robots), "/sitemap.xml"], key=lambda href: "news" not in href.lower())
     return tuple(dict.fromkeys(sitemap for href in hrefs if (sitemap := absolute_url(href, url))))[:MAX_CANDIDATES]
 
 
 def list_named_sitemaps(robots: str, url: str) -> list[str]:
-    """All sitemaps that the robots.txt of the site at *url* names."""
+    """Return the URLs of all sitemaps that the robots.txt of the site at *url* names."""
     return [sitemap for href in _SITEMAP_LINE.findall(robots) if (sitemap := absolute_url(href, url))]
 
 
 def is_story_of(link: Link, url: str) -> bool:
-    """Whether a link looks like a story of the site at *url*."""
+    """Return whether a link looks like a story of the site at *url*."""
     return _is_same_site(link.url, url) and is_story_like(link.url)
 
 
 def _is_feed_anchor(anchor: Any) -> bool:
-    """Whether the URL, the type or the label of an ordinary link says that it leads to a feed."""
+    """Return whether the URL, the type or the label of an ordinary link says that it leads to a feed."""
     labels = (anchor.text_content(), anchor.get("title", ""), anchor.get("aria-label", ""))
     has_label = any(_FEED_LABEL.fullmatch(label.strip()) for label in labels)
     return has_label or bool(_FEED_PATH.search(anchor.get("href")) or _FEED_TYPE.search(anchor.get("type", "")))
 
 
 def _declared_feeds(page: Any, url: str) -> Iterator[str]:
-    """The links with the relation and type of a feed. Unlike others, these are trusted on other hosts, too."""
+    """Yield the URLs of the links whose `rel` and `type` declare a feed.
+
+    Unlike other links, these are trusted on other hosts, too.
+    """
     base = absolute_url(page.xpath("string(//base/@href)"), url) or url
     for link in page.xpath("(//link | //a)[@href][@rel][@type]"):
         has_feed_relation = not {"alternate", "feed"}.isdisjoint(link.get("rel").lower().split())
@@ -110,7 +117,7 @@ def _declared_feeds(page: Any, url: str) -> Iterator[str]:
 
 
 def _same_site_urls(hrefs: Iterable[str], url: str) -> tuple[str, ...]:
-    """The absolute URLs that are on the same site as *url*, in order and without repeats."""
+    """Return the hrefs that are on the same site as *url* as absolute URLs, in order and without repeats."""
     links = (absolute_url(href, url) for href in hrefs)
     return tuple(dict.fromkeys(link for link in links if link and _is_same_site(link, url)))
 

@@ -10,14 +10,14 @@ _CREDENTIALS = re.compile(r'(?<=://)([^/\s<>"]*)@')
 
 
 def strip_credentials(text: str) -> str:
-    """The text with the user name and password removed from each URL in it."""
+    """Return the text with the user name and password removed from each URL in it."""
     return _CREDENTIALS.sub("", text)
 
 
 def with_credentials(url: str, source_urls: Iterable[str]) -> str:
-    """The URL with the user name and password of a source that has the same scheme, host and port, if there is one.
+    """Return the URL with the user name and password of a source that has the same scheme, host and port, if any.
 
-    The source's own password comes first, because two feeds on one host may have different ones.
+    The source with this very URL is preferred, because two feeds on one host may have different passwords.
     """
     protected = [source for source in source_urls if _CREDENTIALS.search(source)]
     for source in sorted(protected, key=lambda source: strip_credentials(source) != url):
@@ -28,7 +28,7 @@ def with_credentials(url: str, source_urls: Iterable[str]) -> str:
 
 
 def authorization_headers(url: str) -> dict[str, str]:
-    """The Authorization header for the user name and password in a URL. Empty if it has none."""
+    """Return the Authorization header for the user name and password in a URL, or an empty dict if it has none."""
     match = _CREDENTIALS.match(url, url.find("://") + len("://"))
     if match is None:
         return {}

@@ -69,17 +69,17 @@ def _clean_entry(link: Link, feed_title: str) -> Link:
 
 
 def is_empty_post(link: Link) -> bool:
-    """Whether an interpreted entry is a post without words of its own, such as a bare link or quotation."""
+    """Return whether an interpreted feed entry is a post without words of its own, such as a bare link or quotation."""
     return link.headline is not None and link.headline.kind == "post" and not link.title
 
 
 def has_slug(url: str) -> bool:
-    """Whether the path has words of a headline, as that of an article does, unlike a redirect or a post."""
+    """Return whether the URL's path has words of a headline, as that of an article does, unlike a redirect or post."""
     return bool(_slugs(url))
 
 
 def have_same_slug(first_url: str, second_url: str) -> bool:
-    """Whether both paths have the same headline, as those of a story in two editions of an outlet do."""
+    """Return whether both paths have the same headline, as those of a story in two editions of an outlet do."""
     return bool(_slugs(first_url)) and _slugs(first_url)[-1] in _slugs(second_url)
 
 
@@ -89,7 +89,10 @@ def _slugs(url: str) -> list[str]:
 
 
 def _unwrap_redirect(url: str) -> str:
-    """The target of a link such as /url?url=https://…, so that the redirecting service is never requested."""
+    """Return the target of a redirecting link such as /url?url=https://…, or any other URL unchanged.
+
+    This way the redirecting service is never requested.
+    """
     if "=http" not in url or has_slug(url):
         return url
     for name, value in parse_qsl(urlsplit(url).query):
@@ -100,14 +103,17 @@ def _unwrap_redirect(url: str) -> str:
 
 
 def _remove_publisher(headline: Headline) -> Headline:
-    """A news search writes "Headline - Outlet", and repeats both as the summary."""
+    """Remove the outlet's name from the end of a headline, and drop a summary that only repeats both.
+
+    A news search writes "Headline - Outlet", and repeats both as the summary.
+    """
     title = re.sub(rf"\s+[-–—|]\s+{re.escape(headline.publisher)}$", "", headline.title)
     is_repeat = plain_text(headline.summary).startswith(f"{title} {headline.publisher}")
     return replace(headline, title=title, summary="" if is_repeat else headline.summary)
 
 
 def _story_kind(link: Link, headline: Headline) -> str:
-    """The kind, "video" or "post", if the page has no more text than the entry. Otherwise an empty string."""
+    """Return "video" or "post" if the entry's page has no more text than the entry, or else an empty string."""
     if has_slug(link.url):
         return ""
     path = urlsplit(link.url).path
@@ -119,7 +125,7 @@ def _story_kind(link: Link, headline: Headline) -> str:
 
 
 def _with_paragraphs(text: str) -> str:
-    """HTML for a text whose lines are only separated by line breaks."""
+    """Wrap each line of a text in a <p> element, unless the text already has HTML block tags."""
     return text if _BLOCK_TAG.search(text) else "".join(f"<p>{line}</p>" for line in text.splitlines() if line.strip())
 
 

@@ -57,7 +57,7 @@ _IMAGE_SERVICE_URL = re.compile(r"https?://[^/?]+/?\?.")  # it has no file name,
 
 
 def parse_feed(body: bytes, url: str, content_type: str = "", *, on_limit: OnLimit = ignore_limit) -> tuple[Link, ...]:
-    """The stories of the feed at *url*, newest first. Raises UnreadableSource if it is not a feed."""
+    """Return links to the stories of the feed at *url*, newest first. Raises UnreadableSource if it is not a feed."""
     if body.startswith(GZIP_MAGIC):  # a .gz file, or compressed without a Content-Encoding
         body = inflate(body, MAX_DECOMPRESSED_BYTES)
     text = _decode_feed(body, url, content_type)
@@ -68,7 +68,10 @@ def parse_feed(body: bytes, url: str, content_type: str = "", *, on_limit: OnLim
 
 
 def parse_whole_feed(body: bytes, url: str, content_type: str, *, on_limit: OnLimit) -> tuple[Link, ...]:
-    """Like `parse_feed`, but an XML feed that exceeds its limits is read in parts. It may be a whole archive."""
+    """Return links to a feed's stories as `parse_feed` does, but read an XML feed that exceeds the limits in parts.
+
+    Such a feed may be a whole archive.
+    """
     cuts: list[str] = []
     links = parse_feed(body, url, content_type, on_limit=cuts.append)
     if not cuts:
@@ -90,7 +93,7 @@ def _decode_feed(body: bytes, url: str, content_type: str) -> str:
 
 
 def next_page_url(body: bytes, url: str) -> str | None:
-    """The page of the feed with older stories (RFC 5005 or JSON Feed), if there is one."""
+    """Return the URL of the feed's next page, with older stories (RFC 5005 or JSON Feed), or None."""
     text = body.decode("utf-8", "replace").lstrip(_BOM_AND_SPACE)
     if not text.startswith("{"):
         return _find_link(_NEXT_PAGE, body, url)
@@ -102,7 +105,7 @@ def next_page_url(body: bytes, url: str) -> str | None:
 
 
 def previous_archive_url(body: bytes, url: str) -> str | None:
-    """The next older part of an archived feed (section 4 of RFC 5005), if there is one."""
+    """Return the URL of the next older part of an archived feed (section 4 of RFC 5005), or None."""
     return _find_link(_PREVIOUS_ARCHIVE, body, url)
 
 
@@ -114,7 +117,7 @@ def _find_link(pattern: re.Pattern[str], body: bytes, url: str) -> str | None:
 
 
 def new_feed_url(body: bytes, url: str) -> str | None:
-    """The URL that the feed says it has moved to, if any."""
+    """Return the URL that the feed says it has moved to, or None."""
     match = _NEW_FEED_URL.search(body.decode("utf-8", "replace"))
     return absolute_url(strip_credentials(unescape(match[1])), url) if match else None
 
@@ -154,7 +157,11 @@ def _parse_xml_feed(text: str, url: str, on_limit: OnLimit) -> Iterator[Link]:
 
 
 def _hide_captions(text: str) -> str:
-    """feedparser takes the first description as the summary. That of a medium counts only if entries have no other."""
+    """Rename media:description to media:caption in a feed's XML, if its entries have summaries of their own.
+
+    feedparser takes the first description as the summary. That of an image or video should count only if the
+    entries have no other.
+    """
     first_entry = _ENTRY_TAG.search(text)
     has_summaries = first_entry and _SUMMARY_TAG.search(text, first_entry.end())
     return text.replace("media:description", "media:caption") if has_summaries else text
@@ -172,7 +179,7 @@ def _with_source(link: Link, entry: Mapping[str, Any]) -> Link:
 
 
 def _candidate_urls(entry: Mapping[str, Any], base: str) -> list[str]:
-    """The URLs in an entry that may be the story's, the likeliest first."""
+    """Return the URLs in a feed entry that may be the story's, the likeliest first."""
     links = entry.get("links") or ()
     pages = [link.get("href") for link in links if link.get("rel") == "alternate" and link.get("type") == "text/html"]
     return _absolute_urls((entry.get("feedburner_origlink"), *pages[:1], entry.get("link"), _id_as_url(entry)), base)
@@ -230,7 +237,7 @@ def _xml_entry_to_link(
 
 
 def _find_image(entry: Mapping[str, Any], logos: Collection[str]) -> str:
-    """The URL of the entry's default or widest image, else of one in its summary. Empty if it has none.
+    """Return the URL of the entry's default or widest image, else of one in its summary, or else an empty string.
 
     logos: the URLs of the feed's own images, which some feeds repeat in the entries that have no picture.
     """
@@ -244,7 +251,7 @@ def _find_image(entry: Mapping[str, Any], logos: Collection[str]) -> str:
 
 
 def _is_picture(url: str, logos: Collection[str]) -> bool:
-    """Whether an image may show the story, unlike an avatar, a logo or an emoji."""
+    """Return whether an image may show the story, unlike an avatar, a logo or an emoji."""
     if not url or url in logos or _AVATAR_URL.search(url):
         return False
     return is_story_image(url) or bool(_IMAGE_SERVICE_URL.match(url))

@@ -92,8 +92,9 @@ class SourceFetcher:
     async def fetch(
         self, poll: SourcePoll, url: str, max_bytes: int | None = None, accept: str = ""
     ) -> Response | None:
-        """The document, or None if it failed, has not changed or is deferred. A trial is fetched unconditionally.
+        """Fetch a feed, sitemap or listing, and return the response, or None if it failed, is unchanged or is deferred.
 
+        A trial is fetched unconditionally.
         max_bytes: replaces DOWNLOAD_MAXSIZE. accept: replaces the default Accept header.
         """
         try:
@@ -141,7 +142,10 @@ class SourceFetcher:
     async def parse[**P, T](
         self, poll: SourcePoll, url: str, parser: Callable[P, T], *args: P.args, **kwargs: P.kwargs
     ) -> T | None:
-        """The result of *parser*, or None if it fails. It runs in a thread, because hostile input takes seconds."""
+        """Run *parser* and return its result. If it fails, record the source as unreadable and return None.
+
+        The parser runs in a thread, because hostile input takes seconds.
+        """
         try:
             return await asyncio.to_thread(parser, *args, **kwargs)
         except Exception as error:  # noqa: BLE001 - parsers can raise anything on hostile input
@@ -195,7 +199,10 @@ class SourceFetcher:
 
 
 def _has_document(response: Response) -> bool:
-    """Some servers send a complete feed with an error status."""
+    """Return whether the response has a document that is worth parsing.
+
+    Some servers send a complete feed with an error status, and that counts too.
+    """
     if response.status in SUCCESS:
         return response.status == 200 or bool(response.body.strip())
     return response.status not in BLOCKED_STATUSES and has_feed_end_tag(response.body)

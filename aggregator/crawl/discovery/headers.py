@@ -6,7 +6,10 @@ INDEXED_OUTCOMES = frozenset({"new", "changed", "unchanged"})
 
 
 def conditional_headers(record: PageRecord | None) -> dict[str, str]:
-    """If-None-Match and If-Modified-Since for a URL. Empty if its body is needed even when it has not changed."""
+    """Return the If-None-Match and If-Modified-Since headers for the page of this record.
+
+    The result is empty if the page's body is needed even when it has not changed.
+    """
     if record is None or record.content_hash is None or record.outcome == "quarantined":
         return {}
     if record.story and (record.outcome not in INDEXED_OUTCOMES or _was_missing_last_time(record)):

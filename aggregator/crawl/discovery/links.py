@@ -54,7 +54,7 @@ def absolute_url(href: str, base: str) -> str | None:
 
 
 def newest_links(links: Iterable[Link], limit: int = MAX_LINKS) -> tuple[Link, ...]:
-    """At most *limit* links with unique URLs: the dated ones, newest first, then the undated ones in their order.
+    """Return at most *limit* links with unique URLs: the dated ones, newest first, then the undated ones in order.
 
     If there are too many undated links, they are taken from both ends in turn, because new ones may be at either.
     """

@@ -57,7 +57,10 @@ class ListingLinks:
 
 
 def parse_listing(body: bytes, url: str, content_type: str = "", *, on_limit: OnLimit = ignore_limit) -> ListingLinks:
-    """The caller decides which links are stories. Raises UnreadableSource if the page is not HTML."""
+    """Return the links on a listing page, and the URL of its next page.
+
+    The caller decides which links are stories. Raises UnreadableSource if the page is not HTML.
+    """
     try:
         page = parse_html(body, content_type, url)
     except (etree.ParserError, ValueError) as error:
@@ -89,7 +92,7 @@ def parse_listing(body: bytes, url: str, content_type: str = "", *, on_limit: On
 
 
 def raise_page_number(url: str) -> str | None:
-    """The URL with the next page number. None if it has no number."""
+    """Return the URL with its page number increased by one, or None if it has no page number."""
     match = _PAGE_NUMBER.search(url) or NUMBERED_INDEX.search(url)
     if not match:
         return None
@@ -129,7 +132,7 @@ def _find_full_list(anchors: list[Any], base: str, url: str) -> str | None:
 
 
 def _split_page_number(url: str) -> tuple[str, int]:
-    """The URL without its page number, and the number, which is 1 if it has none."""
+    """Return the URL without its page number, and the number, which is 1 if it has none."""
     match = _PAGE_NUMBER.search(url) or NUMBERED_INDEX.search(url)
     if not match:
         return url.removesuffix("/index.html").rstrip("/?&"), 1

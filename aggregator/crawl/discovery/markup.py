@@ -17,7 +17,10 @@ _CDATA_OR_AMPERSAND = re.compile(
 
 
 def parse_html(body: bytes, content_type: str = "", url: str = "") -> Any:
-    """The root element of a web page, even if it has an XML declaration. Raises ParserError if it is empty."""
+    """Parse a web page and return its root element, even if it has an XML declaration.
+
+    Raises ParserError if the page is empty.
+    """
     text = decode(body, {"content-type": content_type}, url).replace("\0", "")
     return html.document_fromstring(text.encode("utf-8", "replace"), parser=html.HTMLParser(encoding="utf-8"))
 

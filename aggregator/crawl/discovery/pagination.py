@@ -45,7 +45,10 @@ def is_wordpress_page(url: str, first_url: str, number: int) -> bool:
 
 
 def merge_pages(url: str, first: bytes, others: Iterable[bytes], content_type: str) -> bytes:
-    """The first page with the text of the others appended. Returns *first* unless each has exactly one article."""
+    """Return the HTML of a story's first page with the text of its other pages appended.
+
+    Returns *first* unchanged unless each page has exactly one article.
+    """
     try:
         pages = [parse_html(body, content_type, url) for body in (first, *others)]
     except etree.ParserError:  # one is empty
@@ -77,7 +80,11 @@ def _declared_links(body: bytes, url: str) -> Iterator[str]:
 
 
 def _find_articles(page: html.HtmlElement) -> list[html.HtmlElement]:
-    """The elements that may hold the story's text. Comments and teasers are often an <article>, too."""
+    """Return the elements that may hold the story's text.
+
+    Comments and teasers are often an <article> too, so a single "entry-content" or an article with an <h1> is
+    preferred.
+    """
     contents: list[html.HtmlElement] = page.find_class("entry-content")
     if len(contents) == 1:
         return contents
@@ -96,7 +103,7 @@ def _remove_pager(article: html.HtmlElement, url: str) -> None:
 
 
 def _split_page_number(url: str) -> tuple[str, int]:
-    """The host and path without the page number, and the number, which is 1 if there is none."""
+    """Return the URL's host and path without the page number, and the number, which is 1 if there is none."""
     parts = urlsplit(url)
     if post := _POST_QUERY.fullmatch(parts.query):
         return f"{parts.netloc}{parts.path}?{post[1]}", int(post[2] or 1)

@@ -14,7 +14,7 @@ _ACCOUNT_PATH = re.compile(r"/@[\w.-]")  # as on every Mastodon server
 
 
 def outlet_domain(url: str) -> str:
-    """The registered domain, or the whole host on a blog platform. Empty for an invalid URL."""
+    """Return the URL's registered domain, its whole host if it is on a blog platform, or "" if it is invalid."""
     try:
         domain = site_of(url)
         return urlsplit(canonical(url)).netloc if domain in BLOG_HOSTS else domain
@@ -23,5 +23,5 @@ def outlet_domain(url: str) -> str:
 
 
 def is_shared(url: str) -> bool:
-    """Whether the host's home page and sitemaps cover many outlets, and not only the one at this URL."""
+    """Return whether the host's home page and sitemaps cover many outlets, and not only the one at this URL."""
     return outlet_domain(url) in SHARED_HOSTS or bool(_ACCOUNT_PATH.search(url))

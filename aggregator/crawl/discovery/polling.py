@@ -60,7 +60,10 @@ class SourcePoller:
         return works
 
     async def poll_all(self, sources: Sequence[Source], *, is_successor: bool = False) -> bool:
-        """Returns whether at least one source could be read. One that has left the site's scope does not count."""
+        """Poll each of the sources, and return whether at least one could be read.
+
+        A source that has left the site's scope does not count.
+        """
         polls = [await self.poll(source, is_successor=is_successor) for source in sources if self._run.error is None]
         self.failure_reasons.update(poll.reason for poll in polls if poll.reason)
         self.has_read_all &= len(polls) == len(sources) and all(poll.is_complete for poll in polls)
@@ -98,7 +101,7 @@ class SourcePoller:
         return self._spider.has_own_home and not has_others_stories
 
     def scope_for(self, source: Source, *, is_successor: bool = False) -> Scope | None:
-        """The scope that limits a source which was found automatically. None if all its stories are the site's.
+        """Return the scope that limits a source which was found automatically, or None if all its stories count.
 
         The folders of the stories in the site's own feeds count as its sections, except for those that the feed is a
         part of: /life/ for /life/stars/feed. A general one such as /news/ may hold the whole paper, so it counts only
@@ -115,7 +118,10 @@ class SourcePoller:
         return scope.with_sections(folder for folder in folders if is_successor or names_section(folder))
 
     async def find_sources(self) -> list[Source]:
-        """The possible sources on the home page and in robots.txt that are not in the spec, the likeliest first."""
+        """Fetch the home page and robots.txt, and return the possible sources in them that are not in the spec.
+
+        The likeliest comes first.
+        """
         home_url = self._spider.home_url
         home = await self.fetcher.fetch(SourcePoll(is_trial=True), home_url)
         robots = await self.fetch_robots()
@@ -139,7 +145,7 @@ class SourcePoller:
         return sorted(others, key=lambda source: not self._spider.url_scope.includes_source(source.url))
 
     async def fetch_robots(self) -> str:
-        """The text of the site's robots.txt, or an empty string."""
+        """Fetch the site's robots.txt and return its text, or an empty string if that fails."""
         response = await self.fetcher.fetch(SourcePoll(is_trial=True), urljoin(self._spider.home_url, "/robots.txt"))
         return response.body[:MAX_ROBOTS_BYTES].decode("utf-8", "replace") if response else ""
 

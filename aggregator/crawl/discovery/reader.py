@@ -108,7 +108,7 @@ class SourceReader:
             await self.recorder.mark_history(old_posts)
 
     def gap_start(self, feed: str) -> datetime | None:
-        """The time from which a feed's stories may have been missed. None if that is unknown."""
+        """Return the time from which a feed's stories may have been missed, or None if that is unknown."""
         if feed in self._state.gaps:
             return self._state.gaps[feed]
         activity = self._state.activity.get(feed)

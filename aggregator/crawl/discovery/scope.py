@@ -35,13 +35,13 @@ class Scope:
 
     @classmethod
     def from_prefixes(cls, prefixes: Iterable[str]) -> Self:
-        """The scope of hosts with optional folders, such as "news.example/showbiz/". Invalid ones match nothing."""
+        """Build a scope from hosts with optional folders, like "news.example/showbiz/". Invalid ones match nothing."""
         urls = (prefix if "://" in prefix else f"https://{prefix}" for prefix in prefixes)
         return cls(frozenset(prefix for url in urls if (prefix := _split(url))))
 
     @classmethod
     def from_sources(cls, source_urls: Sequence[str], home: str = "", domains: Sequence[str] = ()) -> Self:
-        """The scope that a site's sources imply: their hosts and, if each lists only one section, these sections.
+        """Build the scope that a site's sources imply: their hosts and, if each lists only one section, those sections.
 
         home, domains: where the stories are. The URL of a feed on a platform then says nothing about them.
         """
@@ -66,22 +66,25 @@ class Scope:
         return any(_is_within(host, own_host) and path.startswith(start) for own_host, start in self.prefixes)
 
     def includes_source(self, url: str) -> bool:
-        """Whether the URL of a feed, sitemap or listing names one of the sections, so that all its stories count."""
+        """Return whether the URL of a feed, sitemap or listing names one of the scope's sections.
+
+        All stories of such a source count as the site's.
+        """
         return self.sections is not None and section_of(url) in self.sections
 
     def with_hosts(self, hosts: Collection[str]) -> Self:
-        """The same paths on further hosts."""
+        """Return a scope that also has the same paths on these further hosts."""
         if not hosts:
             return self
         return replace(self, prefixes=self.prefixes | {(host, path) for host in hosts for _, path in self.prefixes})
 
     def with_sections(self, sections: Iterable[str]) -> Self:
-        """The scope with further sections. One that needs no section has them already."""
+        """Return a scope that also has these sections. A scope that is not limited to sections is unchanged."""
         return self if self.sections is None else replace(self, sections=self.sections.union(sections))
 
 
 def outlet_host(url: str) -> str:
-    """The host without "www", and without a subdomain that only serves feeds. Empty for an invalid URL."""
+    """Return the URL's host without "www" or a subdomain that only serves feeds, or "" if the URL is invalid."""
     host, _ = _split(url) or ("", "")
     label, _, parent = host.partition(".")
     is_subdomain = registered_domain(host) not in (None, "", host)
@@ -90,10 +93,10 @@ def outlet_host(url: str) -> str:
 
 
 def section_of(source_url: str) -> str:
-    """The section that the URL of a feed, sitemap or listing names: "showbiz" for /showbiz/feed/.
+    """Return the section that the URL of a feed, sitemap or listing names, such as "showbiz" for /showbiz/feed/.
 
-    Empty if it seems to list the whole site. An unknown word counts as a section, because a site that wrongly takes
-    a whole newspaper does more harm than one that misses a story.
+    The result is empty if the source seems to list the whole site. An unknown word counts as a section, because a
+    site that wrongly takes a whole newspaper does more harm than one that misses a story.
     """
     parts = _split(source_url)
     if parts is None:
@@ -108,12 +111,12 @@ def section_of(source_url: str) -> str:
 
 
 def names_section(segment: str) -> bool:
-    """Whether a path segment may be the name or number of a section, unlike "news" or "rss.xml"."""
+    """Return whether a path segment may be the name or number of a section, unlike "news" or "rss.xml"."""
     return segment.isdecimal() or bool(_LETTERS.search(_GENERAL_WORD.sub(" ", segment)))
 
 
 def common_folders(story_urls: Collection[str]) -> tuple[str, ...]:
-    """The folders in which many of these stories are, sorted.
+    """Return the sorted names of the path folders that many of these story URLs are in.
 
     Each story counts for the innermost of them that names a section, or else for the outermost, such as "news".
     """
@@ -128,13 +131,13 @@ def common_folders(story_urls: Collection[str]) -> tuple[str, ...]:
 
 
 def _folders(url: str) -> list[str]:
-    """The segments before the story's own, without dates and numbers."""
+    """Return the segments of a story URL's path except the last one, leaving out dates and numbers."""
     _, path = _split(url) or ("", "")
     return [segment for segment in path.strip("/").split("/")[:-1] if _LETTERS.search(segment)]
 
 
 def _split(url: str) -> tuple[str, str] | None:
-    """The canonical host, and the path in lower case with a final slash. None for an invalid URL."""
+    """Return the URL's canonical host and its path in lower case with a final slash, or None if it is invalid."""
     try:
         parts = urlsplit(canonical(url))
     except BadUrl:

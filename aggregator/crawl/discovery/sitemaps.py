@@ -128,15 +128,16 @@ def _keep_newest(links: Sequence[Link], limit: int, on_limit: OnLimit) -> tuple[
 
 
 def may_list_stories(url: str) -> bool:
-    """Whether a sitemap is not named after tags, authors or the like."""
+    """Return whether a sitemap may list stories, that is, whether it is not named after tags, authors or the like."""
     return not _NON_STORY_SITEMAP.search(url)
 
 
 def reading_order(children: Sequence[Link]) -> list[list[Link]]:
-    """The children of an index that may list stories, as groups. Each group starts where new stories are likeliest.
+    """Arrange the sitemaps of an index that may list stories into groups, in the order in which to read them.
 
-    Once a sitemap has no recent story, the rest of its group need not be read. Without dates, each numbered series is
-    read from its end, where WordPress adds posts, and from its start, where other systems do.
+    Each group starts where new stories are likeliest. Once a sitemap has no recent story, the rest of its group
+    need not be read. Without dates, each numbered series is read from its end, where WordPress adds posts, and from
+    its start, where other systems do.
     """
     children = [child for child in children if may_list_stories(child.url)]
     if len(children) <= MAX_SITEMAPS or len({child.published for child in children}) > 1:
@@ -165,7 +166,7 @@ def _drop_implausible_dates(links: list[Link]) -> list[Link]:
 
 
 def _parse_entries(body: bytes, url: str) -> Iterator[tuple[str, Link]]:
-    """Each link with the tag of its entry, "url" or "sitemap"."""
+    """Parse an XML sitemap, and yield (tag, link) for each link. The tag of its entry is "url" or "sitemap"."""
     events = etree.iterparse(
         io.BytesIO(body),
         tag=("{*}url", "{*}sitemap", "{*}urlset", "{*}sitemapindex"),
@@ -191,7 +192,7 @@ def _parse_entries(body: bytes, url: str) -> Iterator[tuple[str, Link]]:
 
 
 def _entry_links(entry: Any, url: str) -> Iterator[Link]:
-    """The link of an entry, and those of the entries that ended up inside it because it was never closed."""
+    """Yield the link of a sitemap entry, and those of the entries that ended up inside it because it was not closed."""
     if link := _entry_to_link(entry, url):
         yield link
     for location in entry.findall("{*}loc")[1:]:
@@ -216,7 +217,7 @@ def _entry_to_link(entry: Any, url: str) -> Link | None:
 
 
 def _news_fields(entry: Any) -> dict[str, str]:
-    """The fields of the news extension, by name with only the letters left ("publicationdate").
+    """Return the fields of an entry's news extension, keyed by the letters of their names ("publicationdate").
 
     lxml puts the namespace before a tag, or the prefix if that was not declared. Both contain "news".
     """

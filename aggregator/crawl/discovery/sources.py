@@ -160,7 +160,10 @@ class Discovery:
                 return
 
     async def _has_missed_stories(self, source: Source, since: datetime) -> bool:
-        """Whether a source lists unknown stories that are newer. Undated ones count if they appeared meanwhile."""
+        """Read a source on trial, and return whether it lists unknown stories that were published after *since*.
+
+        Undated stories count if they have appeared since the source was last read.
+        """
         recorder = LinkRecorder(self.spider, self.run, self.now, dry_run=True)
         reader = SourceReader(self.spider, self._poller.fetcher, recorder, self._state)
         await reader.read(source, is_trial=True, scope=self._poller.scope_for(source, is_successor=True))

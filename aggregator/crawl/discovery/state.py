@@ -72,7 +72,10 @@ class DiscoveryState:
 
     @classmethod
     def load(cls, index: Index, site: str, sources: Iterable[Source]) -> DiscoveryState:
-        """The state of a site whose spec has these sources. Raises IndexUnavailable."""
+        """Load the discovery state of a site whose spec has these sources. Raises IndexUnavailable.
+
+        Most of the stored state is discarded if the spec's sources have changed.
+        """
         spec_hash = _short_hash(" ".join(source.url for source in sources))
         stored = DISCOVERY_STATES.get(index, site)
         if stored is None:
@@ -88,7 +91,7 @@ class DiscoveryState:
         )
 
     def save(self, index: Index, site: str) -> None:
-        """Raises IndexUnavailable."""
+        """Store this state for the site in the index's key-value store. Raises IndexUnavailable."""
         DISCOVERY_STATES.put(index, site, self)
 
     def without_future_times(self, now: datetime) -> Self:
@@ -119,19 +122,19 @@ class DiscoveryState:
         return replace(self, unfilled_gap=(start, end), earlier_gaps=earlier[-MAX_EARLIER_GAPS:])
 
     def is_failing(self, now: datetime) -> bool:
-        """Whether no source could be read for a day, or ever."""
+        """Return whether no source has been read successfully for a day, or ever."""
         return self.worked is None or now - self.worked >= SEARCH_AFTER
 
     def may_search(self, now: datetime) -> bool:
-        """Whether it is time to search for other sources, if none can be read now."""
+        """Return whether it is time to search for other sources, if none can be read now."""
         return self.is_failing(now) and not self.has_searched_today(now)
 
     def has_searched_today(self, now: datetime) -> bool:
-        """Whether the last search for other sources was less than a day ago."""
+        """Return whether the last search for other sources was less than a day ago."""
         return self.sought is not None and now - self.sought < SEARCH_AFTER
 
     def has_gap(self, feed: str, links: Iterable[Link]) -> bool:
-        """Whether stories were missed: the feed has no item in common with its last version."""
+        """Return whether stories were missed, because the feed has no item in common with its last version."""
         previous = set(self.seen.get(feed, ()))
         current = _hash_links(links, MAX_SEEN_ITEMS)
         return bool(previous and current) and previous.isdisjoint(current)
@@ -148,12 +151,15 @@ DISCOVERY_STATES = EntryTable.of_dataclass(DISCOVERY_KIND, DiscoveryState)  # by
 
 
 def hash_feed_items(links: Mapping[str, Iterable[Link]]) -> dict[str, tuple[str, ...]]:
-    """The value for `DiscoveryState.seen`. links: by feed URL."""
+    """Return short hashes of each feed's links, by feed URL, as the value for `DiscoveryState.seen`.
+
+    links: by feed URL.
+    """
     return {feed: _hash_links(feed_links, MAX_SEEN_ITEMS // len(links)) for feed, feed_links in links.items()}
 
 
 def hash_link(link: Link) -> str:
-    """A short hash of the canonical URL."""
+    """Return a short hash of the link's canonical URL."""
     return _short_hash(normalise_url(link.url))
 
 

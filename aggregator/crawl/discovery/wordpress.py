@@ -22,7 +22,10 @@ _GENERATOR = re.compile(rb"<generator[^<]*wordpress", re.IGNORECASE)
 
 
 def find_posts_url(page: Any, url: str) -> str | None:
-    """The API's list of posts, if the parsed page was made by WordPress. Some sites remove the link to the API."""
+    """Return the URL of the list of posts in WordPress's API, or None if the page was not made by WordPress.
+
+    Some sites remove the link to the API, so a /wp-content/ URL on the page also counts as a sign.
+    """
     root = page.xpath("string(//link[@rel=$relation]/@href)", relation=API_RELATION)
     if not root and page.xpath("//*[contains(@src, '/wp-content/') or contains(@href, '/wp-content/')]"):
         root = "/wp-json/"
@@ -30,7 +33,7 @@ def find_posts_url(page: Any, url: str) -> str | None:
 
 
 def parse_posts(text: str, url: str, on_limit: OnLimit = ignore_limit) -> Iterator[Link]:
-    """The stories in the API's list of posts. Raises UnreadableSource."""
+    """Yield a link for each story in the list of posts from WordPress's API. Raises UnreadableSource."""
     try:
         posts = json.loads(text)
     except (ValueError, RecursionError) as error:
@@ -50,7 +53,10 @@ def parse_posts(text: str, url: str, on_limit: OnLimit = ignore_limit) -> Iterat
 
 
 def older_page_url(body: bytes, url: str) -> str | None:
-    """The next page of what looks like a WordPress feed or list of posts. Neither links to it."""
+    """Return the URL of the next page of what looks like a WordPress feed or list of posts, or else None.
+
+    The URL has to be built, because neither links to its next page.
+    """
     if POSTS_ROUTE in url.replace("%2F", "/"):
         parameter = "page"
     elif _FEED_URL.search(url) or _GENERATOR.search(body):

@@ -78,14 +78,21 @@ class DuePages:
 
 
 def _may_need_entry(record: PageRecord) -> bool:
-    """Whether a page has failed before, or is left over from a feed. Its entry may then become the story."""
+    """Return whether a page's feed entry may be needed, because the page has failed or is left over from a feed.
+
+    The entry may then become the story.
+    """
     if record.last_failure == LONG_DELAY:  # it has only its headline, and is to be read together with its entry
         return True
     return record.story is None and bool(record.failures or (record.listed and not record.checked))
 
 
 def _sort_by_urgency(records: Iterable[PageRecord], found: Mapping[str, DiscoveredStory]) -> list[PageRecord]:
-    """Bare URLs come last, because they may be a sitemap's whole archive. Its new posts are at one of its ends."""
+    """Return the records in the order in which to fetch their pages: the newest first, and history at the end.
+
+    URLs without a date or title come after the others, because they may be a sitemap's whole archive. Those near
+    either end of the sitemap go first, because its new posts are at one of its ends.
+    """
     from_middle = {url: abs(position - len(found) // 2) for position, url in enumerate(found)}
 
     def urgency(record: PageRecord) -> tuple[bool, datetime, int]:

@@ -79,7 +79,10 @@ class ExcludedPages:
         return merged_ids
 
     def _is_own(self, story: Story) -> bool:
-        """A story that a feed has linked to may belong to another of the project's sites, whose own spec counts."""
+        """Return whether a story is credited to this site or to its URL's domain, and not to another site.
+
+        A story that a feed has linked to may belong to another of the project's sites, whose own spec counts.
+        """
         return story.site in (self._site, outlet_domain(story.url))
 
 

@@ -59,7 +59,10 @@ class StoryXmlExporter(XmlItemExporter):
 
 
 def _prepare_for_xml(fields: dict[str, Any]) -> Any:
-    """`author_urls` becomes a list, because the names of authors are not valid element names."""
+    """Return a story's fields cleaned for an XML export, with `author_urls` turned into a list.
+
+    It must be a list because the names of authors are not valid element names.
+    """
     author_urls = [{"name": name, "url": url} for name, url in fields["author_urls"].items()]
     return _clean(fields | {"author_urls": author_urls})
 

@@ -87,7 +87,10 @@ class FurtherPages:
         self._is_taken_down = is_taken_down
 
     async def append(self, page: Page) -> MergedPage:
-        """If the story continues on numbered pages, merge them in. Raises IndexUnavailable."""
+        """Download the further numbered pages of a story, if any, and return the page with them merged in.
+
+        Raises IndexUnavailable.
+        """
         if not await self._find_link(page, page.url, 2):
             return MergedPage(page)
         story = await read_part(self._read, page, _OTHER_PAGED_KINDS)

@@ -23,12 +23,12 @@ class OtherOutlets:
         self._site = site
 
     def is_expected(self, page: Page) -> bool:
-        """Whether the page is on this site, or on the other outlet's site that a feed linked to."""
+        """Return whether the page is on this site, or on the other outlet's site that a feed linked to."""
         is_linked = not self._site.allowed_domains and outlet_domain(page.url) == outlet_domain(page.requested)
         return is_linked or self._site.is_ours(page.url)
 
     async def is_redirect_to_story(self, pool: ReaderPool, page: Page, record: PageRecord) -> bool:
-        """Whether a link, such as a short or a counting one, has led to its story on another outlet's site."""
+        """Return whether a link, such as a short or a tracking link, has led to its story on another outlet's site."""
         is_own_story = self._site.is_ours(page.requested) and has_slug(page.requested)
         if self._site.allowed_domains or is_own_story:
             return False
@@ -38,7 +38,7 @@ class OtherOutlets:
         return story is not None and record.story in (None, story.id, story_id(record.url))
 
     def is_out_of_reach(self, link: Link, failed_url: str, reason: str) -> bool:
-        """Whether a story on another domain than its feed is stored as a headline without further attempts."""
+        """Return whether to give up on a failed page on another domain than its feed, and store only its headline."""
         if not link.title or link.headline is None or reason == Offline.reason:
             return False
         if link.is_external or link.source_home:
@@ -47,7 +47,7 @@ class OtherOutlets:
         return is_elsewhere and reason == RobotsForbidden.reason
 
     def credit(self, url: str, link: Link | None) -> str:
-        """The site that the story at this URL is credited to, or an empty string for this site.
+        """Return the site that the story at this URL is credited to, or an empty string for this site.
 
         That is the project's site in whose scope the URL is, or else the outlet's domain.
         """

@@ -48,7 +48,10 @@ class Recorder:
         return cls(crawler)
 
     def process_request(self, request: Request) -> Response | None:
-        """In a replay, return or raise the next answer for the URL. The last one is repeated."""
+        """In a replay, return the next recorded response for the URL, or raise the recorded error.
+
+        The last answer is repeated. Outside a replay, return None so that the request is downloaded.
+        """
         if not self._recording.is_replay:
             return None
         saved = self._recording.answers

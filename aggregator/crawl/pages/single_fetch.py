@@ -60,14 +60,20 @@ class Visitor(Spider):
         self.recording = recording
 
     async def start(self) -> AsyncIterator[Any]:
-        """Scrapy needs an async generator here, but the visit makes its requests directly."""
+        """Run the visit, and yield no requests.
+
+        Scrapy needs an async generator here, but the visit makes its requests directly.
+        """
         await self.visit(self._fetch_page)
         requests: tuple[Request, ...] = ()
         for request in requests:
             yield request
 
     async def _fetch_page(self, url: str) -> Page:
-        """A password in the URL is sent as a header."""
+        """Download one URL and return it as a `Page`. Raises PageUnavailable or PageChallenged.
+
+        A password in the URL is sent as a header.
+        """
         headers = authorization_headers(url)
         url = strip_credentials(url)
         engine = self.crawler.engine
