@@ -11,30 +11,30 @@ SHORT_MONTHS = ("Jan.", "Feb.", "March", "April", "May", "June", "July", "Aug.",
 
 
 def iso(moment: datetime, zone: str = "UTC") -> str:
-    """2026-11-05T15:45:00-05:00"""
+    """Format a time in this zone as ISO 8601, such as "2026-11-05T15:45:00-05:00"."""
     return moment.astimezone(ZoneInfo(zone)).isoformat(timespec="seconds")
 
 
 def rfc822(moment: datetime) -> str:
-    """Thu, 05 Nov 2026 20:45:00 +0000"""
+    """Format a time as RFC 822, such as "Thu, 05 Nov 2026 20:45:00 +0000"."""
     return format_datetime(moment)
 
 
 def long_date(moment: datetime, zone: str) -> str:
-    """November 5, 2026"""
+    """Format the date in this zone in the style of "November 5, 2026"."""
     local = moment.astimezone(ZoneInfo(zone))
     return f"{local:%B} {local.day}, {local.year}"
 
 
 def newspaper_time(moment: datetime, zone: str) -> str:
-    """Nov. 5, 2026 3:45 PM EST"""
+    """Format a time in this zone in the style of "Nov. 5, 2026 3:45 PM EST"."""
     local = moment.astimezone(ZoneInfo(zone))
     clock = f"{local.hour % 12 or 12}:{local.minute:02d} {'PM' if local.hour >= 12 else 'AM'}"
     return f"{SHORT_MONTHS[local.month - 1]} {local.day}, {local.year} {clock} {local.tzname()}"
 
 
 def relative_time(moment: datetime, zone: str, now: datetime) -> str:
-    """Such as "2 hours ago". From 12 hours on, the format is that of `newspaper_time`."""
+    """Format a time relative to now, such as "2 hours ago", or like `newspaper_time` if it is 12 hours ago or more."""
     minutes = int((now - moment).total_seconds() // 60)
     if minutes >= 12 * 60:
         return newspaper_time(moment, zone)
@@ -43,6 +43,6 @@ def relative_time(moment: datetime, zone: str, now: datetime) -> str:
 
 
 def spanish_time(moment: datetime, zone: str) -> str:
-    """5 de noviembre de 2026, 15:45 h"""
+    """Format a time in this zone in Spanish, such as "5 de noviembre de 2026, 15:45 h"."""
     local = moment.astimezone(ZoneInfo(zone))
     return f"{local.day} de {SPANISH_MONTHS[local.month - 1]} de {local.year}, {local:%H:%M} h"

@@ -23,12 +23,12 @@ LOGIN_WALL_PATH = "/members/the-private-island-diaries-90042"
 
 
 def story_path(draft: Draft) -> str:
-    """The path of a story, with its number at the end."""
+    """Return the URL path of a story, with its number at the end."""
     return f"/{PATH_PREFIXES[draft.kind]}/{draft.slug}-{draft.number}"
 
 
 def render_site(outlet: OutletRenderer) -> Iterator[Resource]:
-    """All responses that the Dispatch serves."""
+    """Yield all responses that the demo outlet The Limelight Dispatch serves."""
     index_path, news_path, archive_path = "/sitemap-index.xml", "/sitemaps/news.xml", "/sitemaps/archive.xml.gz"
     yield outlet.robots("Disallow: /account/", "", f"Sitemap: {outlet.origin}{index_path}")
     yield outlet.xml(
@@ -63,7 +63,7 @@ def render_site(outlet: OutletRenderer) -> Iterator[Resource]:
 
 
 def render_json_ld(outlet: OutletRenderer, draft: Draft) -> Markup:
-    """The JSON-LD of a story, escaped for a script element."""
+    """Return the JSON-LD of a story, escaped for a script element."""
     url = outlet.origin + story_path(draft)
     publisher = {"@id": outlet.origin + "/#organization"}
     names = [name for name in draft.author.split(" and ") if name]

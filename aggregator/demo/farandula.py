@@ -14,12 +14,12 @@ CRAWL_DELAY_S = 0.2  # long enough to be seen in a log, short enough for a demo
 
 
 def story_path(draft: Draft) -> str:
-    """The path of a story."""
+    """Return the URL path of a story."""
     return f"/famosos/{draft.slug}.html"
 
 
 def render_site(outlet: OutletRenderer) -> Iterator[Resource]:
-    """All responses that Farándula Sur serves."""
+    """Yield all responses that the demo outlet Farándula Sur serves."""
     yield outlet.robots(f"Crawl-delay: {CRAWL_DELAY_S}", "Disallow: /buscar")
     yield _render_json_feed(outlet)
     for path, path_template in ((LISTING_PATH, LISTING_PATH + "pagina/{number}/"), ("/", "/pagina/{number}/")):

@@ -69,15 +69,15 @@ class DemoOutlets:
         self._servers: list[_Server] = []
 
     def url(self, outlet: str, path: str = "/") -> str:
-        """The absolute URL of a path at an outlet."""
+        """Return the absolute URL of a path at an outlet."""
         return f"http://{self.addresses[outlet]}{path}"
 
     def requests(self, outlet: str | None = None) -> tuple[LoggedRequest, ...]:
-        """The requests to one outlet, or to all, in the order in which they were answered."""
+        """Return the requests to one outlet, or to all, in the order in which they were answered."""
         return tuple(request for request in tuple(self._requests) if outlet in (None, request.outlet))
 
     def resources(self, outlet: str) -> tuple[Resource, ...]:
-        """Everything that an outlet serves."""
+        """Return all resources that an outlet serves."""
         (server,) = (server for server in self._servers if server.outlet == outlet)
         return tuple(server.resources.values())
 
@@ -161,10 +161,13 @@ class _Handler(BaseHTTPRequestHandler):
     do_HEAD = do_GET
 
     def log_message(self, format: str, *args: object) -> None:
-        """Logs nothing. `DemoOutlets.requests` is the log."""
+        """Log nothing, because `DemoOutlets.requests` is the log."""
 
     def _find_resource(self) -> Resource | None:
-        """The resource for path and query, or for the path alone, so that tracking parameters are ignored."""
+        """Return the resource for the request's path and query, else for the path alone, or else None.
+
+        This way tracking parameters are ignored.
+        """
         return self.server.resources.get(self.path) or self.server.resources.get(self.path.partition("?")[0])
 
     def _status(self, resource: Resource | None) -> int:

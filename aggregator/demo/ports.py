@@ -12,9 +12,9 @@ _HOST_SETTING = re.compile(r'"127\.0\.0\.1:(\d+)"')
 
 
 def first_port(folder: Path) -> int:
-    """The first of a range of free ports, one for each outlet.
+    """Return the first port of a range of free ports, one for each outlet.
 
-    Prefers the ports that the demo project in *folder* used before, so that the stories keep their URLs.
+    The ports that the demo project in *folder* used before are preferred, so that the stories keep their URLs.
     Raises BadInput if no range is free.
     """
     count = len(SITE_RENDERERS)
@@ -29,7 +29,7 @@ def first_port(folder: Path) -> int:
 
 
 def free_port() -> int:
-    """A port that is free now."""
+    """Return a port on 127.0.0.1 that is free now."""
     with socket.create_server(("127.0.0.1", 0)) as probe:
         return int(probe.getsockname()[1])
 

@@ -47,7 +47,7 @@ class ListingPage:
 
 @cache
 def template_environment() -> Environment:
-    """The Jinja environment that all outlets share. It escapes all values."""
+    """Return the Jinja environment that all outlets share. It escapes all values."""
     environment = Environment(
         loader=PackageLoader("aggregator.demo"),
         autoescape=True,
@@ -85,27 +85,30 @@ class OutletRenderer:
         return template_environment().get_template(template).render(outlet=self, **values)
 
     def page(self, path: str, template: str, modified: datetime | None = None, **values: object) -> Resource:
-        """An HTML page in UTF-8."""
+        """Render a template as an HTML page in UTF-8, to be served at this path."""
         body = self.render(template, path=path, **values).encode()
         return Resource(path, body, HTML, modified or self.last_modified)
 
     def xml(self, path: str, template: str, content_type: str = XML, **values: object) -> Resource:
-        """A feed or a sitemap."""
+        """Render a template as a feed or a sitemap, to be served at this path."""
         body = self.render(template, path=path, **values).encode()
         return Resource(path, body, content_type, self.last_modified)
 
     def robots(self, *lines: str) -> Resource:
-        """A robots.txt with these lines for all user agents."""
+        """Return a robots.txt with these lines for all user agents."""
         text = "\n".join(("User-agent: *", *lines, ""))
         return Resource("/robots.txt", text.encode(), "text/plain; charset=utf-8", self.last_modified)
 
     def picture(self, draft: Draft) -> Resource:
-        """A placeholder image for a story."""
+        """Return a placeholder SVG image for a story."""
         svg = self.render("picture.svg", draft=draft, hue=draft.number % 360)
         return Resource(f"/media/{draft.slug}.svg", svg.encode(), "image/svg+xml", draft.published)
 
     def paginate(self, first_path: str, path_template: str) -> Iterator[ListingPage]:
-        """The pages of a listing. path_template: the path of page {number}, from page 2 on."""
+        """Split the outlet's drafts into the pages of a listing, and yield each page.
+
+        path_template: the path of page {number}, from page 2 on.
+        """
         page_count = math.ceil(len(self.drafts) / PAGE_SIZE)
         paths = [first_path, *(path_template.format(number=number) for number in range(2, page_count + 1))]
         for index, path in enumerate(paths):
@@ -115,7 +118,10 @@ class OutletRenderer:
             yield ListingPage(path, index + 1, drafts, previous_path, next_path)
 
     def related_drafts(self, draft: Draft, count: int) -> tuple[Draft, ...]:
-        """Drafts to link to from a story, in a fixed pseudo-random order. Those about other people come first."""
+        """Return `count` drafts to link to from a story, in a fixed pseudo-random order.
+
+        Those about other people come first.
+        """
 
         def sort_key(other: Draft) -> tuple[bool, int]:
             shares_a_person = not set(other.hints).isdisjoint(draft.hints)

@@ -12,12 +12,12 @@ QUIZ_PATH = "/showbiz/tag/quiz/"  # linked from the listing; has only links
 
 
 def story_path(draft: Draft) -> str:
-    """The path of a story, with its number in the middle."""
+    """Return the URL path of a story, with its number in the middle."""
     return f"/showbiz/{draft.number}/{draft.slug}/"
 
 
 def render_site(outlet: OutletRenderer) -> Iterator[Resource]:
-    """All responses that the Scoopster serves. It has neither feed nor sitemap."""
+    """Yield all responses that the demo outlet The Daily Scoopster serves. It has neither feed nor sitemap."""
     yield outlet.robots("Disallow: /search")
     for path, path_template in ((LISTING_PATH, LISTING_PATH + "?page={number}"), ("/", "/?page={number}")):
         for listing in outlet.paginate(path, path_template):
