@@ -23,7 +23,7 @@ _HAS_CLIPS = EntryTable[bool].read_only(DRAFTS.kind, lambda edits: bool(edits.ge
 
 
 def open_days(digests: DigestService) -> list[date]:
-    """The days whose digests can be edited, the next one to go out first. Tomorrow is always among them."""
+    """Return the days whose digests can be edited, the next one to go out first. Tomorrow is always among them."""
     today = digests.clock.day("today")
     days = [day for day in (today - ONE_DAY, today) if digests.is_open(day)]
     if days and days[0] < today and not _has_stories(digests, days[0]):
@@ -97,7 +97,10 @@ def send_draft(digests: DigestService, day: date, *, alone: bool = False) -> lis
 
 
 def send_test_digest(digests: DigestService, edition: Edition, channel: Channel) -> None:
-    """Nothing is recorded, so the recipient also gets the real digest. Raises NotDelivered."""
+    """Send a test copy of a digest to one channel, with "[test]" in its subject. Raises NotDelivered.
+
+    Nothing is recorded, so the recipient also gets the real digest.
+    """
     outbox = Outbox(digests.index, digests.config)
     message = outbox.build_message(edition, with_picture=channel.kind == "mail")
     test = replace(message, id=uuid4().hex, at=digests.now, subject=f"[test] {message.subject}")

@@ -40,7 +40,10 @@ def _find_first_text(output: nodes.Output) -> int | None:
 
 
 def _find_enclosed_blocks(template: nodes.Template, known_blocks: Collection[str]) -> Iterator[Problem]:
-    """Jinja fills our blocks whatever stands around them."""
+    """Yield a problem for each of our blocks that the template puts inside a condition, a loop or a similar tag.
+
+    Jinja fills our blocks regardless of what stands around them.
+    """
     for tag in template.find_all((nodes.If, nodes.For, nodes.With, nodes.FilterBlock)):
         kind = "condition" if isinstance(tag, nodes.If) else "tag"
         for block in tag.find_all(nodes.Block):

@@ -58,7 +58,7 @@ class DigestAttempt:
         return self.sender is None or not self.sender.has_ended
 
     def counts_as_sent(self, now: datetime) -> bool:
-        """Whether it was delivered, or another process is delivering it."""
+        """Return whether the digest was delivered, or another process is delivering it."""
         return self.blocks_sending(now, resend=False, ignore_backoff=True)
 
     def blocks_sending(self, now: datetime, *, resend: bool, ignore_backoff: bool) -> bool:
@@ -114,21 +114,21 @@ class DigestLog:
         return attempt.state if attempt else None
 
     def is_unfinished(self, day: date) -> bool:
-        """Whether sending the digest of a day was attempted without success."""
+        """Return whether sending the digest of a day was attempted without success."""
         return self.get_state(day) in ("sending", "failed")
 
     def is_failing(self) -> bool:
-        """Whether the attempt for the latest day failed."""
+        """Return whether the attempt to send the latest day's digest failed."""
         days = self._load().days
         return bool(days) and days[max(days)].state == "failed"
 
     def was_sent(self, day: date, now: datetime) -> bool:
-        """Whether the digest of a day was delivered, or another process is delivering it."""
+        """Return whether the digest of a day was delivered, or another process is delivering it."""
         attempt = self.get_attempt(day)
         return attempt is not None and attempt.counts_as_sent(now)
 
     def covers(self, day: date) -> bool:
-        """Whether the channel was due digests by this day, and the log still reaches back to it."""
+        """Return whether the channel was due to get digests by this day, and the log still reaches back to it."""
         attempts = self._load()
         if any(other <= day.isoformat() for other in attempts.days):
             return True
@@ -197,9 +197,9 @@ class DigestLog:
     def record_start(
         self, day: date, message_id: str, now: datetime, *, resend: bool, ignore_backoff: bool, is_alone: bool = False
     ) -> str | None:
-        """Returns the message id to use, or None if the digest must not be sent now.
+        """Record that a day's digest is being sent, and return the message id to use, or None if it must not be sent.
 
-        If an earlier attempt may have arrived, that is its id, so that the receiver can recognise the repetition.
+        If an earlier attempt may have arrived, its id is used, so that the receiver can recognise the repetition.
         Otherwise a digest that is resent on purpose gets a new id, because receivers drop one that they have seen.
         """
         new_id = uuid4().hex if resend else message_id
