@@ -19,7 +19,10 @@ NO_NETWORK_ARGUMENTS = (
 
 
 def playwright_settings(settings: BaseSettings) -> dict[str, Any]:
-    """Settings that a project cannot override. It may choose the program and the sandbox in the launch options."""
+    """Return the settings for scrapy-playwright, which a project cannot override.
+
+    The project may only choose the browser program and the sandbox, in the launch options.
+    """
     configured = settings.getdict("PLAYWRIGHT_LAUNCH_OPTIONS")
     program = configured.get("executable_path") or next(filter(None, map(shutil.which, PROGRAMS)), None)
     has_sandbox = configured.get("chromium_sandbox", os.geteuid() != 0)  # Chromium has none for root

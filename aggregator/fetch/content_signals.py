@@ -34,7 +34,7 @@ class ContentSignal:
 
 
 def parse_content_signals(robots_txt: str, product: str) -> tuple[ContentSignal, ...]:
-    """The signals in the groups that name *product*, or else those for all crawlers.
+    """Return the Content-Signal rules of a robots.txt for *product*, or else those for all crawlers.
 
     A line before the first group counts for all. Unknown uses and values say nothing, and are left out.
     """
@@ -62,7 +62,7 @@ def _parse_line(value: str) -> Iterator[ContentSignal]:
 
 
 def allows(signals: Iterable[ContentSignal], url: str, use: str) -> bool:
-    """Whether the signals allow this use of the URL. The longest matching path decides, and "no" wins a tie."""
+    """Return whether the signals allow this use of the URL. The longest matching path decides, and "no" wins a tie."""
     for_use = [signal for signal in signals if signal.use == use]
     if not for_use:
         return True
@@ -73,7 +73,10 @@ def allows(signals: Iterable[ContentSignal], url: str, use: str) -> bool:
 
 
 def _matches(pattern: str, path: str) -> bool:
-    """As in robots.txt: a prefix, with * for any text and $ for the end. A regular expression could take minutes."""
+    """Return whether a path matches a robots.txt pattern, which is a prefix with * for any text and $ for the end.
+
+    No regular expression is used, because one could take minutes.
+    """
     first, *others = map(unquote, pattern.removesuffix("$").split("*"))
     if not path.startswith(first):
         return False
@@ -89,13 +92,16 @@ def _matches(pattern: str, path: str) -> bool:
 
 
 def page_reserves_mining(page: Page) -> bool | None:
-    """Whether a page reserves text and data mining. None if it does not say. Its meta element overrides its header."""
+    """Return whether a page reserves its rights to text and data mining, or None if it does not say.
+
+    Its meta element overrides its header.
+    """
     value = _find_meta_value(page.body) or page.headers.get(TDM_RESERVATION, "")
     return {"1": True, "0": False}.get(value.strip())
 
 
 def file_reserves_mining(body: bytes) -> bool:
-    """Whether a host's tdmrep.json reserves text and data mining for any of its pages."""
+    """Return whether a host's tdmrep.json reserves the rights to text and data mining for any of its pages."""
     try:
         rules = json.loads(body)
     except ValueError, RecursionError:
@@ -108,7 +114,10 @@ def file_reserves_mining(body: bytes) -> bool:
 
 
 def _find_meta_value(body: bytes) -> str:
-    """Parses only the tag around the name, because this runs in the event loop for every story."""
+    """Return the value of the page's tdm-reservation meta element, or an empty string if it has none.
+
+    Only the tag around that name is parsed, because this runs in the event loop for every story.
+    """
     position = body.find(TDM_RESERVATION.encode())
     if position < 0:
         return ""

@@ -23,5 +23,5 @@ LINK_FAULTS = frozenset(
 
 
 def is_server_down(reasons: Iterable[str]) -> bool:
-    """Whether all the reasons for which a site's sources have failed say that its server is overloaded or down."""
+    """Return whether all the reasons why a site's sources have failed say that its server is overloaded or down."""
     return all(SERVER_FAILURE.fullmatch(reason) for reason in reasons)

@@ -29,17 +29,17 @@ IGNORED: tuple[tuple[str, str], ...] = (("max redirections", REDIRECT_LOOP), ("o
 
 
 def is_temporary(reason: str) -> bool:
-    """Whether a request that failed for this reason will probably work later."""
+    """Return whether a request that failed for this reason will probably work later."""
     return reason in TEMPORARY_FAILURES or bool(BUSY_STATUS.fullmatch(reason))
 
 
 def may_pass(reason: str) -> bool:
-    """Whether a failure is temporary, or the whole host's, so that the same request may work later."""
+    """Return whether a failure is temporary or affects the whole host, so that the same request may work later."""
     return is_temporary(reason) or reason in HOST_FAILURES
 
 
 def failure_reason(failure_or_status: Failure | BaseException | int) -> str:
-    """The same few words for all failures of one kind: "timeout", "http 404", "redirect loop".
+    """Return a short reason that is the same for all failures of one kind: "timeout", "http 404", "redirect loop".
 
     "stopped" means that the crawl ended first. An unexpected exception gives "error" and its class name.
     """

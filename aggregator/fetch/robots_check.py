@@ -25,7 +25,10 @@ TOTAL_TIMEOUT_S = 60.0
 
 
 def check_robots(config: Config, urls: Iterable[str]) -> dict[str, bool]:
-    """Whether robots.txt allows each URL. Those whose host gave no answer in time are left out. This blocks."""
+    """Return, for each URL, whether its host's robots.txt allows it.
+
+    URLs whose host gave no answer in time are left out. This call blocks.
+    """
     if not config.robotstxt_obey:
         return dict.fromkeys(urls, True)
     urls_by_origin: dict[tuple[str, str], list[str]] = defaultdict(list)
@@ -62,6 +65,9 @@ class _RobotsChecker:
             self._results.update((url, rules.allow(url)) for url in urls)
 
     def _is_reachable(self, url: str) -> bool:
-        """A name without a public suffix is not worth a DNS query. Raises Forbidden."""
+        """Return whether it is worth trying to connect to the URL's host. Raises Forbidden if that is not allowed.
+
+        A name without a public suffix is not worth a DNS query, unless the host is exempt or a proxy is used.
+        """
         is_exempt = check_url(url, self._client.allowed).slot in self._client.allowed
         return is_exempt or self._has_proxy or bool(registered_domain(urlsplit(url).hostname or ""))

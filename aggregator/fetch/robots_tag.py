@@ -16,7 +16,7 @@ def join_headers(values: Iterable[str]) -> str:
 
 
 def forbids_index(value: str) -> bool:
-    """Whether the header asks all crawlers, or this one, not to index the page."""
+    """Return whether an X-Robots-Tag header asks all crawlers, or this one, not to index the page."""
     applies_to_us = True
     for directive in value.split(","):
         if prefix := _AGENT_PREFIX.match(directive):

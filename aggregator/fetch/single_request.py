@@ -30,7 +30,7 @@ class ApiEndpoint:
     """Follows the settings CONTACT, PROXY and ALLOWED_PRIVATE_HOSTS, and no redirects."""
 
     def __init__(self, config: Config, url: str) -> None:
-        """Raises ForbiddenAddress if the URL is invalid or private."""
+        """Prepare requests to the API at this URL. Raises ForbiddenAddress if the URL is invalid or private."""
         allowed = allowed_hosts(config.allowed_private_hosts)
         self._is_exempt = check_url(url, allowed).slot in allowed
         self._url = url
@@ -38,7 +38,10 @@ class ApiEndpoint:
         self._user_agent = user_agent(config.contact)
 
     def get(self, parameters: Mapping[str, str]) -> ApiResponse:
-        """Raises ConnectionError if the response is missing, incomplete, too late or too large."""
+        """Send a GET request with these query parameters, and return the response.
+
+        Raises ConnectionError if the response is missing, incomplete, too late or too large.
+        """
         try:
             return asyncio.run(self._get(parameters))
         except (aiohttp.ClientError, OSError) as error:

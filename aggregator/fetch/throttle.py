@@ -169,7 +169,7 @@ class HostThrottles:
         self._throttles: dict[str, HostThrottle] = {}
 
     def get(self, slot: str) -> HostThrottle:
-        """The throttle of a "host:port", which is created on first use."""
+        """Return the throttle of a "host:port", creating it on first use."""
         if slot not in self._throttles:
             self._throttles[slot] = HostThrottle(slot, self._limit, self._pause_max_s, self.is_stopping)
             if slot in self.earlier_pauses:
@@ -196,5 +196,5 @@ class HostThrottles:
         self._throttles.clear()
 
     def requested_pauses_s(self) -> dict[str, float]:
-        """By "host:port", what is left of the pauses that were asked for."""
+        """Return the seconds that are left of the pause that each host has asked for, by "host:port"."""
         return {slot: host.requested_pause_s for slot, host in self._throttles.items() if host.requested_pause_s}

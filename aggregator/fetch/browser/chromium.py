@@ -32,7 +32,7 @@ class Chromium:
         crawler.signals.connect(self._handler.close, signals.engine_stopped)
 
     async def render(self, document: HtmlResponse) -> str:
-        """The HTML of a page after its scripts have run. Raises NoBrowser, RenderFailed."""
+        """Return the HTML of a page after its scripts have run. Raises NoBrowser or RenderFailed."""
         request = Request(document.url, meta=self._playwright_meta(document))
         try:
             async with asyncio.timeout(2 * self._timeout_s):  # a script that never ends also blocks reading the page
@@ -67,7 +67,9 @@ class Chromium:
         }
 
     async def _read_when_idle(self, page: Page) -> str:
-        """A page that keeps polling is taken as it is after DOWNLOAD_TIMEOUT.
+        """Wait until the page's network traffic is idle, and return its HTML.
+
+        A page that keeps polling is taken as it is after DOWNLOAD_TIMEOUT.
 
         This is not a PageMethod, because scrapy-playwright waits for the load event after each of those. The event
         never comes if the page tries to navigate first.

@@ -32,11 +32,14 @@ class Render:
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> Render:
-        """The add-on enables this middleware only for a spider with `needs_browser`."""
+        """Create the middleware. The add-on enables it only for a spider with `needs_browser`."""
         return cls(crawler)
 
     async def process_response(self, request: Request, response: Response) -> Response:
-        """The rendered page, or any other response unchanged. Raises NoBrowser, RenderFailed, TooLarge."""
+        """Return an HTML page as the browser renders it, or any other response unchanged.
+
+        Raises NoBrowser, RenderFailed or TooLarge.
+        """
         is_page = not request.meta.get("is_resource") and not request.meta.get("dont_obey_robotstxt")
         if not is_page or response.status != 200 or not isinstance(response, HtmlResponse):
             return response

@@ -37,7 +37,10 @@ class ResourceLoader:
         self._cached_bytes = 0
 
     async def load(self, request: BrowserRequest) -> Response | None:
-        """The response after any redirects, or None if the request is rejected or fails."""
+        """Download what the browser requests, and return the response after any redirects.
+
+        The result is None if the request is rejected or fails. Scripts are cached.
+        """
         if request.resource_type != "script" or self._cached_bytes > MAX_CACHE_BYTES:
             return await self._download(request)
         if request.url not in self._scripts:
@@ -70,7 +73,7 @@ class ResourceLoader:
 
 
 def _visible_headers(response: Response) -> dict[str, str]:
-    """The headers that the browser may see. The values of a repeated header are joined."""
+    """Return the response headers that the browser may see. The values of a repeated header are joined."""
     headers: dict[str, str] = {}
     for name, value in response.headers.to_tuple_list():
         if name.lower() not in HIDDEN_RESPONSE_HEADERS:
@@ -87,7 +90,7 @@ class PageRouter:
         self._request_count = 0
 
     async def answer(self, route: Route) -> None:
-        """Called by Playwright for each request."""
+        """Answer one request of the page in the browser. Playwright calls this for each request."""
         with suppress(PlaywrightError):  # the page was closed meanwhile
             await self._answer(route, route.request)
 

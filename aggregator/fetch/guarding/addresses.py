@@ -48,7 +48,7 @@ NUMERIC = re.compile(r"(?:.*\.)?(?:0x[0-9a-f]*|[0-9]+)")  # a host that ends in 
 
 
 def is_public(ip: str) -> bool:
-    """Whether a canonical IPv4 or IPv6 address, with or without a zone, is on the public internet.
+    """Return whether a canonical IPv4 or IPv6 address, with or without a zone, is on the public internet.
 
     If an IPv6 address embeds an IPv4 address (mapped, 6to4, NAT64), that one decides. Invalid input is not public.
     """
@@ -85,7 +85,7 @@ def _in_any_network(
 
 
 def parse_ip_literal(host: str) -> str | None:
-    """The canonical IP address that the host of a URL spells, or None if the host is a name.
+    """Return the canonical IP address that the host of a URL spells, or None if the host is a name.
 
     Accepts what operating systems do: decimal, octal and hexadecimal parts, one to four of them, full-width digits,
     a trailing dot, brackets and a zone. Raises ValueError if it looks like an address but is invalid.

@@ -26,7 +26,7 @@ class Guard:
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> Guard:
-        """Reads ALLOWED_PRIVATE_HOSTS, which are exempt from the checks."""
+        """Create the middleware, which exempts the hosts in ALLOWED_PRIVATE_HOSTS from its checks."""
         return cls(crawler)
 
     def request_scheduled(self, request: Request, spider: Spider) -> None:
@@ -37,7 +37,10 @@ class Guard:
             log.debug("queued a request that will be rejected %s", request.url)
 
     def process_request(self, request: Request) -> None:
-        """Raises Forbidden."""
+        """Check that the request's URL may be fetched, and set its download slot.
+
+        Raises Forbidden for a private address, a blocked port, or a proxy in the request's meta.
+        """
         request.meta["download_slot"] = check_url(request.url, self._allowed).slot
         # A proxy resolves host names itself, which bypasses our checks. Only the one in PROXY is trusted.
         if request.meta.get("proxy"):

@@ -19,7 +19,10 @@ class PublicResolver(AbstractResolver):
     async def resolve(
         self, host: str, port: int = 0, family: socket.AddressFamily = socket.AF_UNSPEC
     ) -> list[ResolveResult]:
-        """The public addresses of a name. Raises Forbidden if it has none, OSError if it cannot be resolved."""
+        """Return the public addresses of a host name.
+
+        Raises Forbidden if it has none, and OSError if it cannot be resolved.
+        """
         try:
             results = await asyncio.get_running_loop().getaddrinfo(
                 host, port, family=family, type=socket.SOCK_STREAM, flags=socket.AI_ADDRCONFIG
@@ -47,7 +50,7 @@ class PublicResolver(AbstractResolver):
         return public
 
     async def close(self) -> None:
-        """There is nothing to release."""
+        """Do nothing, because the resolver has nothing to release."""
 
 
 def public_socket(

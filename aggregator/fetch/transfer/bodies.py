@@ -28,7 +28,10 @@ class Bodies:
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> Bodies:
-        """DOWNLOAD_MAXSIZE also limits the decompressed body, unless the request has its own limit."""
+        """Create the middleware with DOWNLOAD_MAXSIZE as the limit for a decompressed body.
+
+        A request may have its own limit instead.
+        """
         return cls(crawler.settings.getint("DOWNLOAD_MAXSIZE"))
 
     def process_request(self, request: Request) -> None:
@@ -36,7 +39,10 @@ class Bodies:
         request.headers.setdefault("Accept-Encoding", ACCEPT_ENCODING)
 
     def process_response(self, request: Request, response: Response) -> Response:
-        """The decompressed response. Raises TooLarge or BadEncoding."""
+        """Return the response decompressed, and recognised as HTML if it is a page without a content type.
+
+        Raises TooLarge or BadEncoding.
+        """
         encodings = b",".join(response.headers.getlist("Content-Encoding")).decode("latin-1")
         is_text = (response.headers.get("Content-Type") or b"").startswith(b"text/")
         if not encodings and is_text and response.body.startswith(GZIP_MAGIC):

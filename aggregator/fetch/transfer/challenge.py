@@ -36,7 +36,7 @@ class Challenge:
 
 
 def is_challenge(response: Response) -> bool:
-    """Whether a page has no content, and only checks that the visitor is human."""
+    """Return whether a page has no content, and only checks that the visitor is human."""
     if any(name in response.headers for name in CHALLENGE_HEADERS):
         return True
     if not isinstance(response, HtmlResponse):

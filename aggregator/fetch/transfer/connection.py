@@ -27,7 +27,10 @@ class RepairingConnector(aiohttp.TCPConnector):
     """Inserts a `HeaderRepairProtocol` between each connection's transport and aiohttp's own protocol."""
 
     async def connect(self, *args: Any, **kwargs: Any) -> Connection:
-        """Called by aiohttp before each request, also when a connection is reused."""
+        """Return a connection on which malformed headers of the next response will be repaired.
+
+        aiohttp calls this before each request, also when a connection is reused.
+        """
         connection = await super().connect(*args, **kwargs)
         transport = connection.transport
         if transport is None or transport.is_closing():

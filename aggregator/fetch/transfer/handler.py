@@ -49,7 +49,7 @@ class _DownloadSignals:
         self._send(signals.headers_received, headers=headers, body_length=-1 if length is None else length)
 
     def send_bytes(self, data: bytes) -> bool:
-        """Returns whether the download is to continue."""
+        """Send Scrapy's `bytes_received` signal, and return whether the download is to continue."""
         self._send(signals.bytes_received, data=data)
         return self.stop is None
 
@@ -87,7 +87,10 @@ class Handler(BaseDownloadHandler):
         self._sessions: dict[bool, aiohttp.ClientSession] = {}  # by `is_exempt`
 
     async def download_request(self, request: Request) -> Response:
-        """The response, whatever its status. Raises FetchError, or one of Scrapy's errors if a retry may help."""
+        """Download a request within its host's rate limits, and return the response, whatever its status.
+
+        Raises FetchError, or one of Scrapy's errors if a retry may help.
+        """
         target = check_url(request.url, self._allowed)
         if self._throttles.is_stopping():
             self._release_waiting(request)
@@ -160,7 +163,10 @@ class Handler(BaseDownloadHandler):
     async def _read_body(
         self, request: Request, response: aiohttp.ClientResponse, headers: Headers, progress: _DownloadSignals
     ) -> tuple[bytes, list[str]]:
-        """The body and the flags of the Scrapy response. Raises TooLarge, ResponseDataLossError."""
+        """Read a response's body within the size limit, and return it with the flags for the Scrapy response.
+
+        Raises TooLarge or ResponseDataLossError.
+        """
         if progress.stop:
             return b"", ["download_stopped"]
         if request.method == "HEAD" or response.status in BODILESS_STATUSES:

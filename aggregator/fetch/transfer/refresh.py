@@ -36,7 +36,7 @@ class Refresh:
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> Refresh:
-        """Reads METAREFRESH_MAXDELAY. Raises NotConfigured if METAREFRESH_ENABLED is off."""
+        """Create the middleware with METAREFRESH_MAXDELAY. Raises NotConfigured if METAREFRESH_ENABLED is off."""
         if not crawler.settings.getbool("METAREFRESH_ENABLED"):
             raise NotConfigured
         return cls(crawler.settings.getint("METAREFRESH_MAXDELAY"))
@@ -56,7 +56,7 @@ class Refresh:
         return response.replace(status=FOUND, headers=headers)
 
     def _find_target(self, response: Response) -> str | None:
-        """The URL that the page redirects to. Empty if it reloads itself, None if it does neither."""
+        """Return the URL that the page redirects to, "" if it reloads itself, or None if it does neither."""
         refresh = (response.headers.get("Refresh") or b"").decode("utf-8", "replace")
         if not refresh and isinstance(response, HtmlResponse) and b"refresh" in response.body.lower():
             refresh = next(iter(select_texts(response, _META_REFRESH_XPATH)), "")
@@ -70,7 +70,10 @@ class Refresh:
 
 
 def select_texts(page: HtmlResponse, path: str) -> list[str]:
-    """Like `page.xpath(path).getall()`, whose cached selector would keep the page alive in a reference cycle."""
+    """Return the texts that an XPath selects in a page.
+
+    This replaces `page.xpath(path).getall()`, whose cached selector would keep the page alive in a reference cycle.
+    """
     return Selector(text=page.text).xpath(path).getall()
 
 

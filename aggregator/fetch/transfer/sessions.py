@@ -42,8 +42,9 @@ def choose_connection(
 
 
 def create_connector(*, public_only: bool, verify_certificates: bool = True) -> aiohttp.TCPConnector:
-    """public_only: refuse to connect to private addresses. False only for PROXY and ALLOWED_PRIVATE_HOSTS.
+    """Create an aiohttp connector that repairs malformed response headers.
 
+    public_only: refuse to connect to private addresses. False only for PROXY and ALLOWED_PRIVATE_HOSTS.
     There is no connection limit: the wait would count towards the timeout, and each host has a throttle.
     """
     if not public_only:
@@ -58,7 +59,7 @@ def create_connector(*, public_only: bool, verify_certificates: bool = True) -> 
 
 
 def create_crawl_session(connector: aiohttp.TCPConnector, proxy: URL | None = None) -> aiohttp.ClientSession:
-    """A session that leaves headers, cookies, decompression and retries to Scrapy's middlewares."""
+    """Create an aiohttp session that leaves headers, cookies, decompression and retries to Scrapy's middlewares."""
     return aiohttp.ClientSession(
         connector=connector,
         cookie_jar=aiohttp.DummyCookieJar(),

@@ -14,10 +14,11 @@ FEED_END_TAGS = (b"</rss>", b"</feed>", b"</rdf:rdf>", b"</urlset>", b"</sitemap
 
 
 def is_complete(body: bytes, headers: Headers, limit: int, *, is_repeated: bool = False) -> bool:
-    """Whether the closing tag of a page, feed or sitemap is there.
+    """Return whether a body that seems cut off is complete, as it has the closing tag of a page, feed or sitemap.
 
-    limit: the maximum size after decompression. is_repeated: an earlier attempt ended at the same byte, so the server
-    has no more. A page is then complete if it ends with any tag, and any other document is always complete.
+    limit: the maximum size after decompression.
+    is_repeated: an earlier attempt ended at the same byte, so the server has no more. A page is then complete if
+    it ends with any tag, and any other document is always complete.
     """
     encodings = b",".join(headers.getlist("Content-Encoding")).decode("latin-1")
     try:
@@ -30,6 +31,6 @@ def is_complete(body: bytes, headers: Headers, limit: int, *, is_repeated: bool 
 
 
 def has_feed_end_tag(content: bytes) -> bool:
-    """Whether a decompressed body ends like a feed or a sitemap."""
+    """Return whether a decompressed body ends like a feed or a sitemap."""
     tail = content[-TAIL_BYTES:].lower()
     return any(tag in tail for tag in FEED_END_TAGS)
