@@ -29,12 +29,15 @@ class HappeningClassifier:
     thresholds: Mapping[str, float]
 
     def classify(self, headline: Headline, person: str, kind: str) -> Verdict:
-        """kind: one of CLASSIFIED_KINDS."""
+        """Return the verdict on whether a headline reports this kind of happening as the person's own, and as new.
+
+        kind: one of CLASSIFIED_KINDS.
+        """
         features = extract_features(headline, person, kind, self.vocabulary)
         return self.decide(kind, *self.score(features)) if features else "none"
 
     def score(self, features: Iterable[str]) -> tuple[float, float]:
-        """The probabilities that the happening is the person's own, and that it is also new."""
+        """Return the probabilities that the happening is the person's own, and that it is both their own and new."""
         weights = [self.weights[feature] for feature in features if feature in self.weights]
         own = _logistic(math.fsum(weight for weight, _ in weights))
         return own, own * _logistic(math.fsum(weight for _, weight in weights))
@@ -47,7 +50,7 @@ class HappeningClassifier:
 
 @cache
 def load_classifier() -> HappeningClassifier:
-    """The shipped classifier."""
+    """Load the classifier from the weights file that ships with the program."""
     sections = read_sections(WEIGHTS_FILE)
     weights = (line.split("\t") for line in sections["weights"])
     return HappeningClassifier(

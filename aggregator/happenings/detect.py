@@ -27,7 +27,7 @@ _QUOTED_TITLE = re.compile(
 
 
 def normalise_headline(title: str) -> str:
-    """The headline in lower case, with "_" for each quoted title, figure of speech, and genre or scene of a film."""
+    """Return a headline in lower case, with "_" for each quoted title, figure of speech, and film genre or scene."""
     text = title[:MAX_TITLE_CHARS].translate(_QUOTES)
     text = _QUOTED_TITLE.sub("_", text).lower()
     if _pattern("production").search(text) and not _pattern("not production").search(text):
@@ -36,20 +36,20 @@ def normalise_headline(title: str) -> str:
 
 
 def lower_headline(title: str) -> str:
-    """The headline in lower case and with straight quotation marks, but with all its words."""
+    """Return the headline in lower case and with straight quotation marks, without replacing any of its words."""
     return title[:MAX_TITLE_CHARS].translate(_QUOTES).lower()
 
 
 def detect_happenings(title: str, among: Iterable[str] = HAPPENINGS) -> tuple[str, ...]:
-    """The happenings of an English headline, in the order of HAPPENINGS. A narrower kind comes with its broader one.
+    """Return the kinds of happening in an English headline, in the order of HAPPENINGS.
 
-    among: the kinds to look for.
+    A narrower kind comes with its broader one. among: the kinds to look for.
     """
     return _match_kinds(normalise_headline(title), _pattern, among)
 
 
 def detect_in_language(title: str, story_language: str | None, body: str = "") -> tuple[str, ...]:
-    """Like `detect_happenings`, for a headline in any language."""
+    """Return the kinds of happening in a headline in any language, as `detect_happenings` does for English."""
     language = headline_language(title, story_language, body)
     if language == "en":
         return detect_happenings(title)

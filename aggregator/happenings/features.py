@@ -36,8 +36,9 @@ class _Layout:
 
 
 def extract_features(headline: Headline, person: str, kind: str, vocabulary: Collection[str]) -> set[str]:
-    """The features of a person's happening. Empty if the headline doesn't name both.
+    """Return the classifier's features for a person and a kind of happening in a headline.
 
+    The set is empty if the headline doesn't name both.
     vocabulary: the common words. Any other word becomes RARE_WORD, which hides names that nobody has tagged.
     """
     groups = headline.name_groups()
@@ -106,7 +107,10 @@ def _neighbours(layout: _Layout) -> Iterator[str]:
 
 
 def _structure(layout: _Layout, cue_form: str) -> Iterator[str]:
-    """These tell "Singer NAME dies" from "Son of singer NAME dies" and "NAME's son Jo dies"."""
+    """Yield the features that describe the sentence structure around the person's name and the happening.
+
+    They tell "Singer NAME dies" from "Son of singer NAME dies" and "NAME's son Jo dies".
+    """
     context = f"{layout.side} {cue_form}"
     # Without auxiliaries, "NAME has died" looks like "NAME dies", and unlike "NAME drummer dies".
     outline = _outline(token for token in layout.between if token == "and" or _word_class(token) != "auxiliary")
@@ -138,7 +142,7 @@ def _wording(tokens: Sequence[str], cue_tokens: Sequence[str], layout: _Layout) 
 
 
 def _distance(layout: _Layout) -> int:
-    """The number of tokens between name and cue, rounded down to a few steps."""
+    """Return the number of tokens between the name and the cue, rounded down to 0, 1, 2, 3, 5 or 9."""
     return max(step for step in (0, 1, 2, 3, 5, 9) if step <= len(layout.between))
 
 
@@ -154,7 +158,7 @@ def _tokenise(text: str, vocabulary: Collection[str]) -> list[str]:
 
 
 def _outline(tokens: Iterable[str]) -> list[str]:
-    """The names, punctuation, linking words and nouns for people, with "*" for each run of other words."""
+    """Reduce tokens to names, punctuation, linking words and nouns for people, with "*" for each run of other words."""
 
     def reduce(token: str) -> str:
         if _word_class(token) in _STRUCTURE_CLASSES:

@@ -13,7 +13,10 @@ _read_sections = cache(read_sections)
 
 @cache
 def section_pattern(file_name: str, section: str) -> re.Pattern[str]:
-    """Matches any line of a section as whole words, and nothing if there is no such section."""
+    """Compile a pattern that matches any line of a data file's section, as whole words.
+
+    It matches nothing if there is no such section.
+    """
     alternatives = "|".join(_read_sections(_DATA_FOLDER / file_name).get(section, ("(?!)",)))
     return re.compile(rf"(?<!\w)(?:{alternatives})(?!\w)")
 
@@ -26,7 +29,10 @@ def list_languages() -> tuple[str, ...]:
 
 @lru_cache(maxsize=1024)
 def language_pattern(language: str, section: str) -> re.Pattern[str]:
-    """Like `section_pattern`, for a language other than English. `data/any_language.txt` describes the sections."""
+    """Compile a pattern that matches a section's entries for a language other than English, as whole words.
+
+    It is the counterpart of `section_pattern`. `data/any_language.txt` describes the sections.
+    """
     return re.compile(rf"(?<!\w){_expand_section(language, section)}(?!\w)")
 
 

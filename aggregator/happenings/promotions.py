@@ -61,7 +61,7 @@ def find_labelled_kind(labels: Iterable[str]) -> Promotion | None:
 
 
 def discloses_commission(paragraph: str) -> bool:
-    """Whether the start of a paragraph says that the outlet earns from what its readers buy."""
+    """Return whether the start of a paragraph says that the outlet earns from what its readers buy."""
     opening = paragraph[:MAX_OPENING_CHARS].lower().replace("’", "'")
     if _pattern("shopping opening").search(opening):
         return True
@@ -69,13 +69,13 @@ def discloses_commission(paragraph: str) -> bool:
 
 
 def discloses_sponsor(paragraph: str) -> bool:
-    """Whether a paragraph begins with a sentence such as "This post is sponsored by Dozewell"."""
+    """Return whether a paragraph begins with a sentence such as "This post is sponsored by Dozewell"."""
     opening = paragraph[:MAX_OPENING_CHARS].lower().replace("’", "'").lstrip("*([ ").removeprefix("disclosure: ")
     return _pattern("sponsored opening").match(opening) is not None
 
 
 def is_sponsored_label(text: str) -> bool:
-    """Whether a short text says that a post was paid for, as "Sponsored content: Dozewell" does."""
+    """Return whether a short text says that a post was paid for, as "Sponsored content: Dozewell" does."""
     if len(text) > MAX_LABEL_CHARS:
         return False
     return (

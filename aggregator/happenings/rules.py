@@ -43,7 +43,10 @@ def read_by_rules(headline: Headline, kind: str, about: frozenset[str]) -> Itera
 
 
 def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: frozenset[str]) -> frozenset[str]:
-    """The ids of those to whom a happening happens. about: those of the story, for a headline that names nobody."""
+    """Return the ids of the people to whom a happening happens, judging by the grammar of the headline.
+
+    about: the ids of the people whom the story is about, which are used if the headline names nobody.
+    """
     if not headline.people:
         return about
     if kind == "death":
