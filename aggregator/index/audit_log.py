@@ -91,7 +91,7 @@ def last_correction_time(store: KeyValueStore) -> datetime | None:
 
 
 def id_prefix(at: datetime) -> str:
-    """The ids of earlier changes sort before this."""
+    """Return the prefix of the ids of changes logged at this time. The ids of earlier changes sort before it."""
     return f"{at.astimezone(UTC):%Y%m%d%H%M%S%f}"
 
 
@@ -102,6 +102,9 @@ def save_change(store: KeyValueStore, change: LoggedChange) -> LoggedChange:
 
 
 def load_changes(store: KeyValueStore, viewer: str | None = None) -> list[LoggedChange]:
-    """The entries that the key named *viewer* may see, newest first. None, for the operator, sees all."""
+    """Return the logged changes that the key named *viewer* may see, newest first.
+
+    A *viewer* of None stands for the operator, who sees all of them.
+    """
     changes = reversed(LOGGED_CHANGES.read(store).values())
     return [change for change in changes if viewer is None or change.owner in ("", viewer)]

@@ -41,7 +41,7 @@ CORRECTION_IDS = EntryTable[list[str]].read_only(DECISIONS.kind, _list_correctio
 
 
 def restore_decisions(story: Story, entry: StoreEntry | None) -> Story:
-    """A story that is new to the index, with what editors decided when it was there before."""
+    """Return a story that is new to the index with the decisions that editors made when it was there before."""
     if entry is None:
         return story
     decisions = DECISIONS.decode(entry.value)

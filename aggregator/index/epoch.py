@@ -6,7 +6,7 @@ EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 def to_microseconds(timestamp: datetime) -> int:
-    """Uses integer arithmetic; `datetime.timestamp` would round."""
+    """Convert a datetime to microseconds since 1970, with integer arithmetic because `datetime.timestamp` rounds."""
     return (timestamp - EPOCH) // timedelta(microseconds=1)
 
 

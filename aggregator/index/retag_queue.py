@@ -67,14 +67,14 @@ class QueuedTask:
 
 
 def add_task(store: KeyValueStore, key: str, task: RetagTask) -> None:
-    """Replaces a task that has the same key."""
+    """Add a task to the queue for tagging stories again, replacing any task that has the same key."""
     RETAG_TASKS.put(store, key, task)
     if key != UPGRADE:
         IN_USE.put(store, IN_USE_KEY, {})
 
 
 def has_version_changed(store: Index) -> bool:
-    """Whether another version of the program, with other rules and people, may have tagged the stored stories."""
+    """Return whether the stored stories may have been tagged by another version, with other rules and people."""
     version = TAGGING_VERSION.get(store, VERSION_KEY)
     if version is not None:
         return version != __version__
@@ -114,7 +114,10 @@ def may_have_tasks(store: KeyValueStore) -> bool:
 
 
 def list_tasks(store: KeyValueStore) -> list[QueuedTask]:
-    """Tasks for some people come first, so that a change does not wait for a pass over all stories."""
+    """Return the queued tasks for tagging stories again, those for particular people first.
+
+    This way a change does not wait for a pass over all stories.
+    """
     tasks = (QueuedTask(entry.record, entry) for entry in RETAG_TASKS.read_versioned(store))
     return sorted(tasks, key=lambda queued: queued.task.is_for_all)
 

@@ -91,7 +91,10 @@ class Takedown:
         return frozenset({self.key, *map(story_id, self.also)})
 
     def is_renamed_as(self, site: str, source_urls: Iterable[str]) -> bool:
-        """Whether a site of another name has all the sources of this one, or has no others."""
+        """Return whether another site is this taken-down site under a new name, judging by their sources.
+
+        It is if it has all the sources of this one, or has no others.
+        """
         if self.lifted or not self.sources or site in (self.what, *self.sibling_sites):
             return False
         sources = set(source_checksums(source_urls))
@@ -135,7 +138,7 @@ class TakedownCache:
         return tuple(takedown for takedown in self._takedowns if takedown.keys - self._initial_keys)
 
     def has(self, site: str, *urls: str) -> bool:
-        """Whether the site or one of these canonical URLs was taken down, whatever its scheme and "www."."""
+        """Return whether the site or one of these canonical URLs was taken down, whatever its scheme and "www."."""
         if not self._keys:
             return False
         return site_key(site) in self._keys or any(
@@ -147,33 +150,33 @@ class TakedownCache:
         return next((takedown.what for takedown in self._takedowns if takedown.is_renamed_as(site, source_urls)), "")
 
     def has_page(self, page: Page) -> bool:
-        """Whether a page was taken down, by its site or by its URL before or after redirects."""
+        """Return whether a page was taken down, by its site or by its URL before or after redirects."""
         if not self._keys:
             return False
         urls = page_urls(page)
         return self.has(page.site, *urls) or any(self._has_fetch(url, page.fetched) for url in urls)
 
     def has_story(self, story: Story) -> bool:
-        """Whether a story was taken down, by its site, its canonical URL, or the URL that it shows."""
+        """Return whether a story was taken down, by its site, its canonical URL, or the URL that it shows."""
         if self._given_urls and url_spellings(normalise_url(story.url)) & self._given_urls:
             return True
         return self.has(story.site, story.canonical_url) or self._has_fetch(story.canonical_url, story.fetched)
 
     def has_moved(self, story: Story) -> bool:
-        """Whether a story had been taken down before it was fetched, whatever its URL was then."""
+        """Return whether a story had been taken down before it was fetched, whatever its URL was then."""
         if not self._times_by_checksum:
             return False
         matches = post_checksums(story) & self._times_by_checksum.keys()
         return any(self._times_by_checksum[checksum] <= story.fetched for checksum in matches)
 
     def has_edition(self, story: Story, feed_id: str = "") -> bool:
-        """Whether a story is a post that was taken down, under another headline or in another edition."""
+        """Return whether a story is a post that was taken down, under another headline or in another edition."""
         if not self._times_by_checksum:
             return False
         return any(checksum in self._times_by_checksum for checksum in edition_checksums(story, feed_id))
 
     def has_text(self, story: Story) -> bool:
-        """Whether a story has the site, the minute and a long text of one that was taken down."""
+        """Return whether a story has the same site, minute and long text as one that was taken down."""
         if not self._times_by_checksum:
             return False
         return any(checksum in self._times_by_checksum for checksum in text_checksums(story))
@@ -183,7 +186,7 @@ class TakedownCache:
 
 
 def load_takedowns(index: Index) -> tuple[Takedown, ...]:
-    """All takedowns, including lifted ones, oldest first. Raises IndexUnavailable."""
+    """Return all takedowns, including lifted ones, oldest first. Raises IndexUnavailable."""
     return tuple(sorted(TAKEDOWNS.read(index).values(), key=lambda takedown: (takedown.at, takedown.what)))
 
 
@@ -201,7 +204,7 @@ def load_taken_down_sites(store: KeyValueStore, among: Collection[str] | None = 
 
 
 def save_takedown(index: Index, takedown: Takedown) -> None:
-    """Replaces an earlier takedown of the same story or site. Raises IndexUnavailable."""
+    """Store a takedown, replacing an earlier one of the same story or site. Raises IndexUnavailable."""
     TAKEDOWNS.put(index, takedown.key, takedown)
 
 
@@ -256,17 +259,17 @@ def url_spellings(url: str) -> set[str]:
 
 
 def site_key(site: str) -> str:
-    """The key for all pages of a site. It can't collide with a story id."""
+    """Return the key of a takedown that covers all pages of a site. It can't collide with a story id."""
     return f"site {site}"
 
 
 def page_urls(page: Page) -> frozenset[str]:
-    """The canonical URLs of a page before and after redirects."""
+    """Return the canonical URLs of a page before and after redirects."""
     return frozenset(map(normalise_url, (page.requested or page.url, page.url)))
 
 
 def normalise_url(url: str) -> str:
-    """The canonical URL. Anything that is not a URL, such as a file name, is returned as it is."""
+    """Return the canonical form of a URL. Anything that is not a URL, such as a file name, is returned as it is."""
     try:
         return canonical(url)
     except BadUrl:

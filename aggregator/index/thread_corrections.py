@@ -74,7 +74,7 @@ def _exclusive(index: Index) -> Iterator[None]:
 
 
 def existing_thread(index: Index, thread: str) -> str:
-    """The current id of a thread. Raises BadInput if there is none."""
+    """Return the current id of a thread, following merges. Raises BadInput if there is no such thread."""
     current = current_thread_id(index, thread)
     if not index.search(Search(Exact("thread", current), limit=0, deduplicated=False)).total:
         raise BadInput(f"There is no thread {thread!r}; `aggregator threads list` shows the ids of threads")

@@ -13,18 +13,21 @@ _DISK_FULL_MESSAGES = ("flood-stage", "read-only-allow-delete", "read-only / all
 
 
 def lacks_shards(response: Mapping[str, Any]) -> bool:
-    """Whether a shard is missing from a result. OpenSearch does not count one that no node has as failed."""
+    """Return whether a shard is missing from a result.
+
+    The failed shards alone don't tell, because OpenSearch does not count a shard that no node has as failed.
+    """
     shards = response["_shards"]
     return bool(shards["failed"] or shards["successful"] < shards["total"])
 
 
 def is_complete(response: Mapping[str, Any]) -> bool:
-    """Whether one of several searches in a request has all its results."""
+    """Return whether the response to one search of a multi-search has no error, timeout or missing shard."""
     return "error" not in response and not response.get("timed_out") and not lacks_shards(response)
 
 
 def is_disk_full(reason: str) -> bool:
-    """Whether an error message reports a write block for lack of disk space."""
+    """Return whether an error message reports a write block for lack of disk space."""
     return any(message in reason for message in _DISK_FULL_MESSAGES)
 
 
@@ -63,13 +66,16 @@ def _unwrap(error: BaseException) -> BaseException:
 
 
 def shard_failure(response: Mapping[str, Any]) -> object:
-    """Why the first of the failed shards failed. None if the response does not say."""
+    """Return the reason why the first of the failed shards failed, or None if the response does not say."""
     failures = response.get("_shards", {}).get("failures")
     return failures[0].get("reason") if failures else None
 
 
 def root_reason(cause: object) -> str:
-    """cause: an error object of the server, or any text."""
+    """Return the root cause of a server error as one line of at most 300 characters.
+
+    cause: an error object of the server, or any text.
+    """
     if isinstance(cause, dict):
         root = (cause.get("root_cause") or [cause])[0]
         cause = root.get("reason") or root.get("caused_by", {}).get("reason") or root.get("type")

@@ -66,7 +66,10 @@ class Migration:
                 lock.release()
 
     def has_older_schema(self) -> bool:
-        """Whether no process of this version has opened the stories yet."""
+        """Return whether the stories index has another schema than this version writes.
+
+        That means that no process of this version has opened it yet.
+        """
         index = self._current_indices()["stories"]
         with self._server.client() as client:
             mappings = client.indices.get_mapping(index=index)[index]["mappings"]
@@ -140,7 +143,10 @@ class Migration:
         return bool(new) and set(new.values()) == set(self._current_indices().values())
 
     def _create_indices(self, lock: MigrationLock, old: Mapping[str, str], shards: int, replicas: int | None) -> None:
-        """Reuses the indices of an interrupted migration if it had the same source and settings."""
+        """Create the new indices that the migration will fill.
+
+        The indices of an interrupted migration are reused if it had the same source and settings.
+        """
         layout = f"schema {SCHEMA}, {shards} shards, {'automatic' if replicas is None else replicas} replicas"
         progress = lock.progress
         unfinished = self._existing(progress.new.values())
@@ -162,7 +168,10 @@ class Migration:
             self._server.create_index(index, **body)
 
     def _reject_newer_schema(self, indices: Collection[str]) -> None:
-        """Copying would drop the fields that this version does not know."""
+        """Raise IndexVersionError if one of the indices has a newer schema than this version writes.
+
+        Copying it would drop the fields that this version does not know.
+        """
         with self._server.client() as client:
             definitions = client.indices.get_mapping(index=list(indices))
         for index, definition in definitions.items():
@@ -200,7 +209,10 @@ class Migration:
             reindexer.enable_refresh()
 
     def _switch(self, lock: MigrationLock) -> None:
-        """The new indices are blocked too, so that nothing is written until every node knows the new aliases."""
+        """Block writes, finish copying, and point the aliases at the new indices.
+
+        The new indices are blocked too, so that nothing is written until every node knows the new aliases.
+        """
         old = self._current_indices()
         reindexers = self._reindexers(lock)
         self._block_writes(lock, old.values())

@@ -34,7 +34,7 @@ class RecordingNode(Urllib3HttpNode):
     """
 
     def perform_request(self, *arguments: Any, **options: Any) -> Any:
-        """See `BaseNode.perform_request`."""
+        """Send a request to this node, and record it if there is no response. See `BaseNode.perform_request`."""
         try:
             return super().perform_request(*arguments, **options)
         except TransportError:
@@ -49,5 +49,8 @@ class SteadyNodeSelector(NodeSelector):
     """
 
     def select(self, nodes: Sequence[BaseNode]) -> BaseNode:
-        """See `NodeSelector.select`."""
+        """Return a node that has never failed to respond, or else the one whose last failure is oldest.
+
+        See `NodeSelector.select`.
+        """
         return min(nodes, key=lambda node: get_last_silence_s(node.host, node.port))

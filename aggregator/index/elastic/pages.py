@@ -23,18 +23,24 @@ class ElasticPageLog:
         self._write_alias = f"{index}-write"
 
     def get_pages(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
-        """Reads in real time."""
+        """Return the record of each URL in the page log, or None for an unknown one. They are read in real time."""
         return tuple(map(_parse_record, self._read(urls)))
 
     def put_pages(self, records: Collection[PageRecord]) -> None:
-        """Without conflicts, each batch takes one read and one write."""
+        """Insert records into the page log, or merge them with the stored ones.
+
+        Without conflicts, each batch takes one read and one write.
+        """
         try:
             self._put(records)
         except UnicodeEncodeError:  # a lone surrogate is too rare to check for in advance
             self._put([without_surrogates(record) for record in records])
 
     def due_pages(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
-        """Refreshes first, to see recent writes."""
+        """Return up to `limit` of the site's pages that are due to be fetched, the most overdue first.
+
+        It refreshes first, to see recent writes.
+        """
         self._server.refresh(self._index)
         filters = [
             {"term": {"site": replace_surrogates(site)}},
@@ -44,7 +50,7 @@ class ElasticPageLog:
         return tuple(page_record(hit["_source"]) for hit in self._server.iter_hits(body, self._index, limit))
 
     def scan_pages(self, site: str | None) -> Iterator[PageRecord]:
-        """Refreshes first, to see recent writes."""
+        """Yield the page log of one site, or of all, sorted by URL. It refreshes first, to see recent writes."""
         self._server.refresh(self._index)
         filters = [] if site is None else [{"term": {"site": replace_surrogates(site)}}]
         body = {"query": {"bool": {"filter": filters}}, "sort": ["url"]}

@@ -73,14 +73,17 @@ class PointInTimePool:
         return new.id
 
     def can_share(self) -> bool:
-        """Whether `acquire` would now return a point in time that is already open."""
+        """Return whether `acquire` would now return a point in time that is already open."""
         latest = self._latest
         is_recent = self._clock() - latest.opened_s < SHARING_WINDOW_S
         is_current = latest.opened_s > self._outdated_until_s and latest.refresh_count == PointInTimePool.refresh_count
         return latest.users > 0 and is_recent and is_current
 
     def is_idle(self) -> bool:
-        """Whether no later search can get a point in time from before now, not even one that is still being opened."""
+        """Return whether the last point in time was opened too long ago to be shared.
+
+        No later search can then get a point in time from before now, not even one that is still being opened.
+        """
         return self._clock() - self._last_opening_s >= SHARING_WINDOW_S
 
     def stop_sharing(self) -> None:
@@ -100,7 +103,10 @@ class PointInTimePool:
         self._server.close_point_in_time(pit_id)
 
     def _close_surplus(self) -> None:
-        """Most readers never ask for a second page, so on a busy site their points in time would reach the limit."""
+        """Close the oldest optional points in time if there are more than the server's limit for them.
+
+        Most readers never ask for a second page, so on a busy site their points in time would reach the limit.
+        """
         limit = self._server.max_optional_points_in_time
         if limit is None:
             return

@@ -16,7 +16,7 @@ def terms_aggregation(field: str, **options: Any) -> dict[str, Any]:
 
 
 def sorted_buckets(result: dict[str, Any]) -> list[dict[str, Any]]:
-    """The buckets of a terms aggregation, largest first, ties by value."""
+    """Return the buckets of a terms aggregation, largest first, with ties sorted by value."""
     return sorted(result["buckets"], key=lambda bucket: (-bucket["doc_count"], bucket["key"]))
 
 

@@ -16,7 +16,7 @@ _MAX_SEPARATE_TERMS = 16  # above this a term set query is faster, although it s
 
 
 def fuzzy_queries(field: str, word: str, edits: int, snapshot: FulltextSnapshot) -> list[Query]:
-    """Queries that together match the similar words. Their scores have no meaning."""
+    """Return queries that together match the words within `edits` edits of a word. Their scores have no meaning."""
     if snapshot.size >= MIN_STORIES_FOR_PATTERNS:
         with suppress(ValueError):  # the word is too long for a regular expression
             first, *rest = (rf"\x{{{ord(letter):x}}}" for letter in word)
@@ -30,7 +30,10 @@ def fuzzy_queries(field: str, word: str, edits: int, snapshot: FulltextSnapshot)
 
 
 def _edits_at_start(letters: Sequence[str]) -> Iterator[tuple[str, Sequence[str]]]:
-    """An insertion, a substitution, a deletion and a swap: each as a pattern, with the letters that follow it."""
+    """Yield the four possible edits at the first letter, each as a regex pattern and the letters that follow it.
+
+    They are an insertion, a substitution, a deletion and a swap.
+    """
     yield ".", letters
     yield ".", letters[1:]
     yield "", letters[1:]

@@ -27,14 +27,14 @@ class SqlitePageLog:
         self._database = database
 
     def get_pages(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
-        """See `Index.get_pages`."""
+        """Return the record of each URL in the page log, or None for an unknown one. See `Index.get_pages`."""
         stored_urls = [replace_surrogates(url) for url in urls]
         with self._database.connection() as db:
             by_url = _select_records(db, stored_urls)
         return tuple(by_url.get(url) for url in stored_urls)
 
     def put_pages(self, records: Collection[PageRecord]) -> None:
-        """See `Index.put_pages`."""
+        """Insert records into the page log, or merge them with the stored ones. See `Index.put_pages`."""
         urls = [replace_surrogates(record.url) for record in records]
         with self._database.transaction() as db:
             by_url = _select_records(db, urls)
@@ -43,14 +43,14 @@ class SqlitePageLog:
             db.executemany(_UPSERT, (_column_values(url, record) for url, record in by_url.items()))
 
     def due_pages(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
-        """See `Index.due_pages`."""
+        """Return the site's pages that are due to be fetched, the most overdue first. See `Index.due_pages`."""
         select = "SELECT record FROM pages WHERE site = ? AND next_due <= ? ORDER BY next_due, url LIMIT ?"
         with self._database.connection() as db:
             rows = db.execute(select, (replace_surrogates(site), to_microseconds(now), max(0, limit))).fetchall()
         return tuple(decode_objects(PageRecord, (text for (text,) in rows)))
 
     def scan_pages(self, site: str | None) -> Iterator[PageRecord]:
-        """See `Index.scan_pages`."""
+        """Yield the page log of one site, or of all, sorted by URL. See `Index.scan_pages`."""
         site_filter, site_values = ("", ()) if site is None else ("AND site = ?", (replace_surrogates(site),))
         select = f"SELECT url, record FROM pages WHERE url > ? {site_filter} ORDER BY url LIMIT {CHUNK_SIZE}"
         last_url = ""
@@ -63,7 +63,7 @@ class SqlitePageLog:
             last_url = rows[-1][0]
 
     def delete_pages(self, urls: Collection[str]) -> int:
-        """See `Index.delete_pages`."""
+        """Remove URLs from the page log, and return how many existed. See `Index.delete_pages`."""
         stored_urls = [replace_surrogates(url) for url in urls]
         with self._database.transaction() as db:
             return db.execute(f"DELETE FROM pages WHERE url IN {JSON_LIST}", (json.dumps(stored_urls),)).rowcount

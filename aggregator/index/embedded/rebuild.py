@@ -78,7 +78,10 @@ class FulltextRebuilder:
         return len(rows)
 
     def _switch(self, writer: FulltextWriter, new_name: str) -> None:
-        """Holds the old index's writer lock, so that no change can be recorded as indexed there and then be lost."""
+        """Index the last changes in the new full-text index, make it the current one, and delete the old one.
+
+        This holds the old index's writer lock, so that no change can be recorded as indexed there and then be lost.
+        """
         old_name, _ = self._storage.fulltext_version()
         deadline = time.monotonic() + lock_timeout_s(self._storage)
         while True:

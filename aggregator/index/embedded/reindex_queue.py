@@ -26,7 +26,7 @@ class Backfill:
         self._database = database
 
     def is_running(self) -> bool:
-        """Whether any story is queued."""
+        """Return whether any story is still queued for the new full-text index."""
         with self._database.connection() as db:
             return bool(db.execute("SELECT EXISTS (SELECT 1 FROM changes WHERE seq < 0)").fetchone()[0])
 

@@ -53,7 +53,10 @@ _ANY_STORY = SqlFilter("1", is_exact=False)
 
 
 def to_sql_filter(node: Node) -> SqlFilter:
-    """The filter selects every matching story. It may select others too, because SQL does not search the text."""
+    """Convert a query into an SQL filter that selects every matching story.
+
+    The filter may select other stories too, because SQL does not search the text.
+    """
     match node:
         case Everything():
             return SqlFilter("1")

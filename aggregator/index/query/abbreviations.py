@@ -13,7 +13,10 @@ _AFTER_NAME = dict(pair for line in _SECTIONS["after a name"] for pair in permut
 
 
 def respell_with_neighbour(typed: Sequence[str], position: int) -> list[str]:
-    """The other forms of one word, each with the neighbour that gives it its meaning: "saint orlane", "quay street"."""
+    """Return the word at this position in its abbreviated or full form, with the neighbour that gives it meaning.
+
+    Examples are "saint orlane" for "St Orlane", and "quay street" for "Quay St".
+    """
     word = normalize_word(typed[position])
     spellings = []
     if word in _BEFORE_NAME and position + 1 < len(typed):
@@ -24,7 +27,7 @@ def respell_with_neighbour(typed: Sequence[str], position: int) -> list[str]:
 
 
 def respell_phrase(terms: Sequence[str]) -> list[str]:
-    """The phrase with one of its normalised words in the other form, for each word that has one."""
+    """Return a variant of the phrase for each normalised word that can be abbreviated or written out instead."""
     spellings = []
     for position, word in enumerate(terms):
         before, after = terms[:position], terms[position + 1 :]
@@ -36,5 +39,5 @@ def respell_phrase(terms: Sequence[str]) -> list[str]:
 
 
 def list_words_with_other_form(terms: Iterable[str]) -> set[str]:
-    """Those of the normalised words that are an abbreviation, or have one."""
+    """Return those of the normalised words that are an abbreviation, or have one."""
     return {word for word in terms if word in _BEFORE_NAME or word in _AFTER_NAME}

@@ -88,13 +88,13 @@ def escape_joiners(term: str) -> str:
 
 @cache
 def word_analyzer() -> TextAnalyzer:
-    """Its input must come from `prepare_text`."""
+    """Return the analyzer that splits text into unstemmed words. Its input must come from `prepare_text`."""
     return _base_analyzer().build()
 
 
 @cache
 def stem_analyzer() -> TextAnalyzer:
-    """Its input must come from `prepare_text`."""
+    """Return the analyzer that drops stop words and stems English words. Its input must come from `prepare_text`."""
     return _base_analyzer().filter(Filter.custom_stopword(list(STOP_WORDS))).filter(Filter.stemmer("english")).build()
 
 
@@ -140,7 +140,10 @@ def _without_numerals(text: str) -> str:
 
 
 def _tokenize(text: str, normalize: Callable[[str], str], wanted: Container[str] | None = None) -> Iterator[TextTerm]:
-    """Highlighting wants a few terms of a long text, so the loop runs only over those."""
+    """Yield the normalised terms of a text with their positions and offsets, or only those in `wanted`.
+
+    Highlighting wants a few terms of a long text, so the loop runs only over those.
+    """
     written, offsets = _split(text)
     terms = list(map(normalize, written))
     is_selected = terms if wanted is None else map(wanted.__contains__, terms)
@@ -164,7 +167,7 @@ def normalize_word(token: str) -> str:
 
 @lru_cache(maxsize=65_536)
 def stem(token: str) -> str:
-    """Returns "" for a stop word, or a token that is too long."""
+    """Return the English stem of a token, or "" for a stop word or a token that is too long."""
     return "".join(stem_analyzer().analyze(prepare_text(token))).translate(_UNESCAPE_JOINERS)
 
 
@@ -180,7 +183,7 @@ def _name_analyzer() -> TextAnalyzer:
 
 
 def allowed_edits(text: str) -> int:
-    """How many mistakes are corrected in a word. None are in a short word or in several words."""
+    """Return how many typos are corrected in a word: 1 or 2 by its length, and 0 for a short word or several words."""
     if " " in text or len(text) < MIN_FUZZY_CHARS:
         return 0
     return 1 if len(text) < 8 else 2

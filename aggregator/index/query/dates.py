@@ -100,7 +100,10 @@ def _parse_period(text: str, parse_time: TimeParser | None) -> _Period | None:
 
 
 def _calendar_period(year: int, month: int, day: int) -> _Period:
-    """month, day: 0 if not given."""
+    """Return the start and the end, in UTC, of a year, a month or a day.
+
+    month, day: 0 if not given.
+    """
     start = datetime(year, month or 1, day or 1, tzinfo=UTC)
     if day:
         return start, start + timedelta(days=1)

@@ -54,7 +54,7 @@ def close_name_gaps(text: str, lookup: Lookup) -> str:
 
 
 def _candidates(following: str) -> Iterator[str]:
-    """The ways in which a value may begin the text, the longest first."""
+    """Yield the beginnings of the text that may be the field's value, the longest first."""
     if following.startswith('"'):
         yield following
         return

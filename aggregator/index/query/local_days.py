@@ -9,7 +9,7 @@ HAS_DATE_ONLY = Exact("is", DATE_ONLY)
 
 
 def resolve_zone(node: Between) -> Node:
-    """The same condition, made of ranges without a zone."""
+    """Rewrite a time range that has a time zone as an equivalent condition made of ranges without one."""
     times = Between(node.start, node.end, node.field)
     start, end = (bound and to_stored_date(bound, node.zone or UTC) for bound in (node.start, node.end))
     dates = Between(start, end, node.field)
@@ -17,7 +17,7 @@ def resolve_zone(node: Between) -> Node:
 
 
 def to_stored_date(bound: datetime, zone: tzinfo) -> datetime:
-    """The bound for dates without a time, which are stored as midnight in UTC."""
+    """Convert a bound in this zone so that it applies to dates without a time, which are stored as UTC midnight."""
     try:
         return bound.astimezone(zone).replace(tzinfo=UTC)
     except OverflowError:  # in the year 1 or 9999

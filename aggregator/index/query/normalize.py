@@ -80,7 +80,7 @@ def normalize_query(text: str) -> str:
 
 
 def note_foreign_syntax(text: str) -> Iterator[str]:
-    """A note for each kind of syntax that means something else in other search tools."""
+    """Yield a note for each kind of syntax in the query that means something else in other search tools."""
     text = _replace_unquoted(_PHRASE_OR_LOWERCASE_NOT, " NOT ", _normalize_characters(text))
     parts = text.split('"')
     if any(_PHRASE_OR_PROXIMITY.findall(text)):
@@ -135,7 +135,10 @@ def _quote_if_needed(text: str) -> str:
 
 
 def _exclude_list(match: re.Match[str]) -> str:
-    """In the length of a query, a list counts as its longest item."""
+    """Rewrite a matched list of excluded terms as "-a -b", unless the query is too long to be a keyword query.
+
+    In the length of a query, a list counts as its longest item. A list beside quotes is always rewritten.
+    """
     if not match[1]:
         return match[0]
     items = [match[2], *_NEXT_ITEM.findall(match[3])]

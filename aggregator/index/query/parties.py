@@ -20,5 +20,5 @@ def party_terms(story: Story) -> Iterator[str]:
 
 
 def match_news(kind: str) -> Node:
-    """Stories whose headline reports a happening of this kind as somebody's news."""
+    """Return a query for the stories whose headline reports a happening of this kind as somebody's news."""
     return Exact("party", f"{_ANYBODY}:{kind}")

@@ -26,7 +26,7 @@ def find_period(query: Node) -> Between | None:
 
 
 def is_long(period: Between | None, now: datetime) -> bool:
-    """Whether more than LONG_PERIOD of a period has passed. A period that has only an end is always long."""
+    """Return whether more than LONG_PERIOD of a period has passed. A period that has only an end is always long."""
     if period is None:
         return False
     if period.start is None:

@@ -42,7 +42,7 @@ def find_sense(word: str) -> Sense | None:
 
 
 def has_other_sense(text: str) -> bool:
-    """Whether a word or an expression only shares a stem with a listed meaning, as "busy" does with "business"."""
+    """Return whether a word or expression shares only its stem with a listed meaning, as "busy" with "business"."""
     return _normalise(text) in _load_other_forms()
 
 

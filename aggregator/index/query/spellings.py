@@ -52,14 +52,18 @@ _PREFIX_CHARS = 3  # that all forms of a word share
 
 
 def add_spellings(node: Node, max_spellings: int = MAX_SPELLINGS) -> Node:
-    """The query as the backends run it. Beyond *max_spellings*, words match only as they were typed."""
+    """Return the query with the other spellings of its words added, as the backends run it.
+
+    Beyond *max_spellings*, words match only as they were typed.
+    """
     return _Speller(max_spellings).rewrite(node)
 
 
 def join_neighbours(typed: Sequence[str], position: int) -> list[str]:
-    """The other spellings of a word together with a neighbour that is no stop word: "bakeoff", "season three".
+    """Return the other spellings of a word together with a neighbouring word, such as "bakeoff" or "season three".
 
-    A number has its other form only there, because most stories have a "three" somewhere.
+    The neighbour must not be a stop word. A number gets its other form only beside a neighbour, because most
+    stories have a "three" somewhere.
     """
     spellings: list[str] = []
     for pair in pairwise(map(str.lower, typed[max(0, position - 1) : position + 2])):
@@ -144,7 +148,10 @@ class _Speller:
 
 @lru_cache(maxsize=1024)
 def _word_spellings(typed: str) -> tuple[str, ...]:
-    """Stems leave out stop words, so "notable" is not split into "not able"."""
+    """Return the other spellings of one typed word, such as "co star" for "costar".
+
+    Stems leave out stop words, so "notable" is not split into "not able".
+    """
     terms = words(typed)
     if len(terms) != 1:
         return ("".join(term.text for term in terms),) if _is_spelt(typed) else ()  # "d'Amelio" is two terms
@@ -155,7 +162,10 @@ def _word_spellings(typed: str) -> tuple[str, ...]:
 
 @lru_cache(maxsize=256)
 def _phrase_spellings(text: str) -> tuple[str, ...]:
-    """The index drops possessives. So that "Friends" finds no "friend", the last word is never taken for one."""
+    """Return the other spellings of a phrase, each with one word respelt or two neighbours joined.
+
+    The index drops possessives. So that "Friends" finds no "friend", the last word is never taken for one.
+    """
     terms = [term.text for term in words(text)]
     spellings = []
     for position, word in enumerate(terms):
@@ -172,7 +182,7 @@ def _phrase_spellings(text: str) -> tuple[str, ...]:
 
 
 def _join(first: str, second: str) -> Iterator[str]:
-    """Two words as a compound, or as initials."""
+    """Yield two words joined into a compound or into initials, where that keeps their meaning."""
     if _is_same_when_joined(f"{first} {second}"):
         yield first + second
     if len(first) == len(second) == 1 and (first + second).isalpha():
@@ -180,7 +190,7 @@ def _join(first: str, second: str) -> Iterator[str]:
 
 
 def _respell(word: str, *, is_alone: bool = True) -> Iterator[str]:
-    """A normalised word with other punctuation: none, a space, an apostrophe, full stops or commas."""
+    """Yield a normalised word respelt with other punctuation: none, a space, an apostrophe, full stops or commas."""
     if not _is_spelt(word) or _SPLIT_NUMBER.search(word):
         return
     if word.isalnum():
@@ -204,10 +214,10 @@ def _punctuate(word: str) -> Iterator[str]:
 
 
 def _is_same_when_joined(text: str, *, is_alone: bool = True) -> bool:
-    """Whether a text can lose its spaces and punctuation without becoming another word or number.
+    """Return whether a text can lose its spaces and punctuation without becoming another word or number.
 
     A word of the dictionary means something of its own, unless it is a compound of these parts.
-    is_alone: no phrase shows that "us" is "U.S.".
+    is_alone: the text is not part of a phrase that would show that "us" is "U.S.".
     """
     parts = _JOINER.split(text)
     if "".join(parts) not in load_dictionary():
@@ -218,7 +228,7 @@ def _is_same_when_joined(text: str, *, is_alone: bool = True) -> bool:
 
 
 def _is_spelt(word: str) -> bool:
-    """Whether a word is short enough to have other spellings, and in the Latin script."""
+    """Return whether a word may have other spellings, because it is short enough and in the Latin script."""
     return len(word) <= MAX_COMPOUND_CHARS and all(term.text.isascii() for term in words(word))
 
 

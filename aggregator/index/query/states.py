@@ -24,7 +24,7 @@ SALIENCE_LEVELS = 10
 
 
 def derived_keywords(story: Story) -> dict[str, list[str]]:
-    """The values of the keyword fields that both backends derive from a story under the same name."""
+    """Return a story's values for the derived keyword fields, by the field name that both backends use."""
     return {
         "celebrity": [person.id for person in story.people],
         "about": [*story.subject_ids],
@@ -59,7 +59,7 @@ def story_states(story: Story) -> Iterator[str]:
 
 
 def removal_term(person: str) -> str:
-    """The value of `is` for the stories from which an editor has removed the person with this id."""
+    """Return the value of `is` for the stories from which an editor has removed the person with this id."""
     return f"not:{person}"
 
 

@@ -22,8 +22,9 @@ _ARTICLES_AFTER_PREFIX = re.compile(
 
 
 def drop_stop_words_at_operators(text: str) -> str:
-    """Other stop words stay, because they may be part of a name. So do those that are a whole operand.
+    """Remove the stop words that stand between an operator and its term in a query.
 
+    Other stop words stay, because they may be part of a name. So do those that are a whole operand.
     After `-`, `+` or `title:`, only articles are removed: `-it zora` must not exclude "zora".
     """
     text = _ARTICLES_AFTER_PREFIX.sub(lambda match: match["prefix"] or match[0], text)

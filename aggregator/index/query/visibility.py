@@ -9,12 +9,12 @@ ALL_STORED = Or((IS_HIDDEN, Not(IS_HIDDEN)))  # a condition for maintenance, whi
 
 
 def including_hidden(query: Node) -> Node:
-    """The query, extended to hidden stories."""
+    """Return the query extended so that it also matches hidden stories."""
     return all_of(*conditions(query), ALL_STORED)
 
 
 def apply_visibility(query: Node) -> Node:
-    """The query as the backends run it."""
+    """Return the query as the backends run it, excluding hidden stories unless it came from `including_hidden`."""
     parts = conditions(query)
     if ALL_STORED in parts:
         return all_of(*(part for part in parts if part != ALL_STORED))

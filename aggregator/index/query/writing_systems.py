@@ -64,7 +64,10 @@ def normalize_scripts(text: str) -> str:
 
 @cache
 def _folding_table() -> dict[int, str]:
-    """Removes accents, Hebrew and Arabic vowel points, and the other marks at which tantivy would split a word."""
+    """Build a `str.translate` table that unifies letter variants and removes marks.
+
+    It removes accents, Hebrew and Arabic vowel points, and the other marks at which tantivy would split a word.
+    """
     tokenizer = TextAnalyzerBuilder(Tokenizer.simple()).build()
     removed = [mark for mark in MARKS if unicodedata.combining(mark) or not tokenizer.analyze(mark)]
     return str.maketrans(_LETTER_VARIANTS | dict.fromkeys(removed, ""))
