@@ -66,7 +66,10 @@ class Manifest:
 
     @classmethod
     def read(cls, folder: Path) -> Self:
-        """Raises BadInput if the manifest is unreadable, has another version or points outside the folder."""
+        """Read the manifest of the backup in this folder.
+
+        Raises BadInput if the manifest is unreadable, has another version or points outside the folder.
+        """
         path = folder / MANIFEST_NAME
         try:
             manifest = from_dict(cls, json.loads(path.read_bytes()))
@@ -92,18 +95,18 @@ class Manifest:
         (folder / MANIFEST_NAME).write_text(json.dumps(to_dict(self), indent=1), encoding="utf-8")
 
     def files_under(self, name: str) -> Iterator[str]:
-        """The paths of the files in one top-level folder of the backup."""
+        """Yield the paths of the files in one top-level folder of the backup."""
         return (path for path in self.files if path.startswith(f"{name}/"))
 
     def find_damage(self, folder: Path) -> Iterator[str]:
-        """A message for each file that is missing or differs from the manifest."""
+        """Yield a message for each file that is missing or differs from the manifest."""
         for name, expected in self.files.items():
             if difference := expected.compare(folder / name):
                 yield f"{name} {difference}"
 
 
 def list_backups(folder: Path) -> list[Path]:
-    """The finished backups in a folder, oldest first."""
+    """Return the finished backups in a folder, oldest first."""
     return sorted(path.parent for path in folder.glob(f"*/{MANIFEST_NAME}") if path.parent.suffix != PARTIAL_SUFFIX)
 
 
@@ -113,7 +116,10 @@ def open_read_only(database: Path) -> sqlite3.Connection:
 
 
 def hash_file(file: BinaryIO, copy: BinaryIO | None = None) -> tuple[int, str]:
-    """The size and SHA-256 of the rest of a file. copy: a file to which the bytes are also written."""
+    """Read the rest of a file, and return its size in bytes and its SHA-256.
+
+    copy: a file to which the bytes are also written.
+    """
     size, digest = 0, hashlib.sha256()
     while chunk := file.read(CHUNK_BYTES):
         size += len(chunk)

@@ -150,7 +150,7 @@ def _is_backup(folder: Path) -> bool:
 
 
 def _resolve(path: Path) -> Path:
-    """Unlike `Path.resolve`, this never raises an error for a loop of links."""
+    """Resolve the symbolic links in a path. Unlike `Path.resolve`, this never raises an error for a loop of links."""
     return Path(os.path.realpath(path))
 
 

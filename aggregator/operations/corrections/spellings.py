@@ -145,7 +145,10 @@ class SpellingReview:
                 return
 
     def _keeps_person(self, story: Story, tagger: Tagger) -> bool:
-        """Whether the tagger still finds the person, or the tag is from an editor or from the project's own code."""
+        """Return whether a story would keep the person's tag with this tagger.
+
+        It does if the tagger still finds the person, or if the tag is from an editor or from the project's own code.
+        """
         if any(correction.person and correction.person.id in self._ids for correction in story.corrections):
             return True
         automatic = without_corrections(story)

@@ -22,10 +22,9 @@ def failing(
     zone: ZoneInfo,
     open_sites: Collection[str] | None = None,
 ) -> tuple[str, ...]:
-    """One line for each failing site without an open incident: its status, since when, and why.
+    """Return one line for each failing site without an open incident, with its status, since when, and why.
 
     A site whose last crawl ran out of time for its Crawl-delay gets a line even if some of its stories arrive.
-
     open_sites: as for `check_health`. Raises IndexUnavailable.
     """
     skipped_sites = {incident.site for incident in incidents if incident.is_open} | retired_sites(index, open_sites)
@@ -60,7 +59,7 @@ def _describe_long_delay(history: CrawlHistory) -> str:
 
 
 def load_site_states(index: Index, now: datetime, open_sites: Collection[str] | None = None) -> dict[str, SiteState]:
-    """The state of each site that is still crawled. Raises IndexUnavailable.
+    """Return the state of each site that is still crawled. Raises IndexUnavailable.
 
     open_sites: as for `check_health`. If they are not known, a site must have been crawled recently.
     """

@@ -98,7 +98,10 @@ def _create_spare_folder(archive_dir: Path) -> Path:
 
 
 def _is_ours(folder: Path) -> bool:
-    """Other users can create a folder or a link of this name."""
+    """Return whether the path is a real directory, not a link, and belongs to the current user.
+
+    Other users can create a folder or a link of this name.
+    """
     try:
         status = folder.lstat()
     except OSError:

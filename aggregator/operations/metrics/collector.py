@@ -62,11 +62,14 @@ class IndexCollector(Collector):
         self._cached_at = -CACHE_S
 
     def describe(self) -> Iterable[Metric]:
-        """Empty, so that registering the collector does not query the index."""
+        """Return no metrics, so that registering the collector does not query the index."""
         return ()
 
     def collect(self) -> Iterable[Metric]:
-        """All metrics. If the index is unavailable, only `index_up` and those of the archive."""
+        """Return all metrics, which are cached for CACHE_S seconds.
+
+        If the index is unavailable, these are only `index_up` and those of the archive.
+        """
         with self._lock:
             if self._clock() - self._cached_at >= CACHE_S:
                 self._cache = list(self._read_metrics())

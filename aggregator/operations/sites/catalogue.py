@@ -12,17 +12,17 @@ from aggregator.utils.store.entries import KeyValueStore
 
 
 def list_sites(modules: Sequence[str], verified_dates: Mapping[str, str]) -> tuple[Spec, ...]:
-    """The news sites in *modules* (SPIDER_MODULES) as users see them, sorted by name. Their URLs have no passwords.
+    """Return the specs of the news sites in *modules* (SPIDER_MODULES) as users see them, sorted by name.
 
+    Their URLs have no passwords. A site whose file is broken is logged and left out.
     verified_dates: the date of the user's last successful check, by site.
-    A site whose file is broken is logged and left out.
     """
     specs = scan_sites(modules).specs.values()
     return tuple(_prepare_for_display(spec, verified_dates) for spec in specs if spec.is_news)
 
 
 def find_open_sites(config: Config, store: KeyValueStore | None = None) -> frozenset[str]:
-    """The names of the project's sites that are not closed, including those whose files are broken.
+    """Return the names of the project's sites that are not closed, including those whose files are broken.
 
     store: if given, disabled sites are left out.
     """
@@ -33,9 +33,9 @@ def find_open_sites(config: Config, store: KeyValueStore | None = None) -> froze
 
 
 def outlet_names(modules: Sequence[str]) -> dict[str, str]:
-    """The display name of each outlet, by site: the spider's docstring up to the colon.
+    """Return the display name of each outlet, by site, which is the spider's docstring up to the colon.
 
-    It is empty if the docstring has only the title of an imported feed, or the site's id.
+    The name is empty if the docstring has only the title of an imported feed, or the site's id.
     """
     names = {}
     for site, spider in scan_sites(modules).news_spiders.items():

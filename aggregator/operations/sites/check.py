@@ -123,7 +123,10 @@ def check_sites(
 
 
 def _hide_secrets(result: SiteCheck, hide: Callable[[str], str]) -> None:
-    """What a saved check prints goes into a bug report too."""
+    """Apply `hide` to the findings and limits of a check, in place, to remove secrets from them.
+
+    What a saved check prints goes into a bug report too.
+    """
     result.findings = [Finding(*map(hide, astuple(finding))) for finding in result.findings]
     result.limits = list(map(hide, result.limits))
 
@@ -182,7 +185,7 @@ class SiteChecker:
         return Finding(label, "; ".join((detail, *limits)))
 
     async def _fetch_links(self, fetch: FetchPage, kind: str, url: str, on_limit: OnLimit) -> tuple[Link, ...]:
-        """The links in a source. For a sitemap index, those in its newest sitemap."""
+        """Fetch a source and return its links. For a sitemap index, return those of its newest sitemap."""
         page = await fetch(url)
         content_type = page.headers.get("content-type", "")
         max_bytes = max(self.config.download_maxsize, sitemaps.MAX_BYTES)
@@ -268,7 +271,10 @@ class SiteChecker:
         return Page(link.url, b"", site, self.now, NOT_REQUESTED, listed=link.published, headline=link.headline)
 
     async def _fetch_story(self, fetch: FetchPage, link: Link) -> Page:
-        """As in a crawl, a post or a video is taken from its entry, and so is the full text of a blocked page."""
+        """Return the page of a linked story, either by fetching it or by building it from its feed entry.
+
+        As in a crawl, a post or a video is taken from its entry, and so is the full text of a blocked page.
+        """
         if _is_post(link):
             return self._page_from_entry(link)
         from_feed = link.headline and page_from_feed(link.url, self.site.name, self.now, link.headline, link.text)
@@ -308,7 +314,7 @@ async def _reserves_mining(fetch: FetchPage, url: str) -> bool | None:
 
 
 def explain_error(error: AggregatorError) -> str:
-    """The reason for a failed request, as a finding states it."""
+    """Return the reason for a failed request, in the words that a finding of the check uses."""
     explanations = {RobotsForbidden.reason: FORBIDDEN_BY_ROBOTS, TlsFailed.reason: BAD_CERTIFICATE}
     return explanations.get(str(error), str(error))
 

@@ -19,17 +19,17 @@ Additions = Mapping[str, str | tuple[str, ...]]  # by attribute of a spec: its v
 
 
 def sites_by_source(sites: Iterable[Site]) -> dict[str | None, Site]:
-    """The site that polls each feed, sitemap and listing, by `feed_key`."""
+    """Return the site that polls each feed, sitemap and listing, by the source's `feed_key`."""
     return {feed_key(source.url): site for site in sites for source in site.sources}
 
 
 def sites_by_endpoint(sites: Iterable[Site]) -> dict[str | None, Site]:
-    """The site that polls each source, by `endpoint_key`."""
+    """Return the site that polls each source, by the source's `endpoint_key`."""
     return {endpoint_key(source.url): site for site in sites for source in site.sources}
 
 
 def is_same_outlet(site: Site, url: str) -> bool:
-    """Whether a home page or feed is on one of the site's hosts, or on the domain that the site is named after."""
+    """Return whether a home page or feed is on one of the site's hosts, or on the domain that it is named after."""
     if is_shared(url):
         return False
     if outlet_host(url) in site.url_scope.hosts:
@@ -38,9 +38,10 @@ def is_same_outlet(site: Site, url: str) -> bool:
 
 
 def plan_additions(site: Site, new: SourceCandidates) -> Additions | None:
-    """What the site's spec lacks to take the stories of these sources, too. It may lack nothing.
+    """Return what must be added to a site's spec so that it also takes the stories of these sources.
 
-    None if one spec cannot describe both, because the filters of one would reject the stories of the other.
+    The result may be empty. It is None if one spec cannot describe both, because the filters of one would reject
+    the stories of the other.
     """
     known = sites_by_source([site])
     additions: dict[str, str | tuple[str, ...]] = {}
@@ -63,9 +64,10 @@ def plan_additions(site: Site, new: SourceCandidates) -> Additions | None:
 
 
 def extend_spider(site: type[Site], additions: Additions, folder: Path) -> tuple[Path, str]:
-    """The path and the new source of a site's spec. Nothing is written. Raises BadInput.
+    """Return the path of a site's spec and its source code with the additions made, without writing anything.
 
-    A shipped spec gets a subclass in *folder*, the project's own spiders, so that an upgrade does not undo the change.
+    A shipped spec gets a subclass in *folder*, the project's own spiders, so that an upgrade does not undo the
+    change. Raises BadInput.
     """
     path = Path(inspect.getfile(site))
     if path.is_relative_to(project.PACKAGE_DIR) and not folder.is_relative_to(project.PACKAGE_DIR):
@@ -123,7 +125,7 @@ def _read_source(path: Path) -> str:
 
 
 def _find_class(source: str, name: str) -> ast.ClassDef | None:
-    """The last top-level class of this name whose body has lines of its own."""
+    """Return the last top-level class of this name whose body starts on a line of its own, or None."""
     classes = (node for node in reversed(ast.parse(source).body) if isinstance(node, ast.ClassDef))
     return next((node for node in classes if node.name == name and node.body[0].lineno > node.lineno), None)
 

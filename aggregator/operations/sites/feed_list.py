@@ -46,9 +46,10 @@ class _Entry(NamedTuple):
 
 
 def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscription, ...]:
-    """The feeds in the file, without duplicates. *warn* is called with a message for each line that has no feed.
+    """Return the feeds in a file, without duplicates.
 
-    Raises BadInput if the file is too large or has no feed at all.
+    *warn* is called with a message for each line that has no feed. Raises BadInput if the file is too large or has
+    no feed at all.
     """
     check_list_size(path.stat().st_size)
     if is_opml(content := path.read_bytes()):
@@ -148,7 +149,7 @@ def _without_keys(entries: list[_Entry]) -> Iterator[_Entry]:
 
 
 def _read_lines(path: Path, warn: Callable[[str], object]) -> list[tuple[int, str]]:
-    """The numbered lines, without blank lines and comments. A spreadsheet row counts as one line."""
+    """Return the numbered lines of a file, without blank lines and comments. A spreadsheet row counts as one line."""
     with path.open("rb") as file:
         is_workbook = file.read(4) == tables.ZIP_MAGIC
     if is_workbook:

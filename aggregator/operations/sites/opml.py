@@ -37,7 +37,7 @@ class Subscription:
 
 
 def read_opml(body: bytes, warn: Callable[[str], object] = log.warning) -> tuple[Subscription, ...]:
-    """The first MAX_FEEDS feeds of an OPML file, including those in folders, without duplicates.
+    """Return the first MAX_FEEDS feeds of an OPML file, including those in folders, without duplicates.
 
     *warn* is called if there are more, for each entry that is skipped, and if the file is not Unicode.
     Raises BadInput if the file is too large, is not OPML, or has no HTTP feed.
@@ -66,13 +66,13 @@ def read_opml(body: bytes, warn: Callable[[str], object] = log.warning) -> tuple
 
 
 def check_list_size(size_bytes: int) -> None:
-    """Raises BadInput if a list of feeds is larger than MAX_BYTES."""
+    """Raise BadInput if a list of feeds is larger than MAX_BYTES."""
     if size_bytes > MAX_BYTES:
         raise BadInput(f"the list of feeds is too large ({size_bytes:,} bytes, limit {MAX_BYTES:,}); split it")
 
 
 def limit_feeds(feeds: tuple[Subscription, ...], warn: Callable[[str], object]) -> tuple[Subscription, ...]:
-    """The first MAX_FEEDS feeds. *warn* is called if there are more."""
+    """Return the first MAX_FEEDS feeds, and call *warn* if there are more."""
     if len(feeds) > MAX_FEEDS:
         first_omitted = strip_credentials(feeds[MAX_FEEDS].feed)
         warn(
@@ -83,7 +83,7 @@ def limit_feeds(feeds: tuple[Subscription, ...], warn: Callable[[str], object]) 
 
 
 def _read_outlines(xml: bytes) -> list[dict[str, str]]:
-    """The attributes of each entry that is meant as a feed or a link, by their names in lower case."""
+    """Return the attributes of each OPML entry that is meant as a feed or a link, with their names in lower case."""
     root = etree.fromstring(fix_entities(xml), etree.XMLParser(recover=True, resolve_entities=False))
     outlines = []
     for element in root.iter(etree.Element) if root is not None else ():
@@ -96,7 +96,7 @@ def _read_outlines(xml: bytes) -> list[dict[str, str]]:
 
 
 def _find_homes(outlines: Iterable[dict[str, str]]) -> dict[str, str]:
-    """The htmlUrl of each feed, by `feed_key`. listparser leaves it out."""
+    """Return the home page (htmlUrl) of each feed, by `feed_key`. listparser leaves it out."""
     homes = {}
     for outline in outlines:
         key, home = feed_key(_get_url(outline, "xmlurl")), _get_url(outline, "htmlurl")
@@ -121,7 +121,7 @@ def _describe_skipped(outline: dict[str, str]) -> str:
 
 
 def is_opml(body: bytes) -> bool:
-    """Whether the file has an <opml> tag near its start."""
+    """Return whether the file has an <opml> tag near its start."""
     return "<opml" in decode(body[:2000], {}).lower()
 
 
@@ -136,7 +136,7 @@ def group_by_site(feeds: Iterable[Subscription]) -> tuple[tuple[Subscription, ..
 
 
 def write_opml(sites: Iterable[Spec]) -> bytes:
-    """An OPML file with the sites' feeds, in the given order. Sites without a feed are omitted."""
+    """Return the bytes of an OPML file with the sites' feeds, in the given order. Sites without a feed are omitted."""
     root = etree.Element("opml", version="2.0")
     etree.SubElement(etree.SubElement(root, "head"), "title").text = "Celebrity news"
     body = etree.SubElement(root, "body")
@@ -150,7 +150,10 @@ def write_opml(sites: Iterable[Spec]) -> bytes:
 
 
 def feed_key(url: str) -> str | None:
-    """The `canonical_source` without scheme and "www.", for comparing feeds. None if the URL is invalid."""
+    """Return a key for comparing feed URLs, or None if the URL is invalid.
+
+    The key is the `canonical_source` without its scheme and "www.".
+    """
     try:
         return canonical_source(url).partition("://")[2].removeprefix("www.")
     except BadUrl:
@@ -158,5 +161,5 @@ def feed_key(url: str) -> str | None:
 
 
 def endpoint_key(url: str) -> str | None:
-    """Like `feed_key`, but the same for feeds that differ only by a parameter such as "source=royals"."""
+    """Return a key like `feed_key` that is the same for feeds that differ only by a parameter like "source=royals"."""
     return feed_key(url) and feed_key(canonical(url))

@@ -26,7 +26,10 @@ class SectionPage:
 
     @classmethod
     def from_redirect(cls, url: str, final_url: str, story_urls: Collection[str]) -> Self | None:
-        """The requested URL decides whether a section is meant. The final one may have its new name."""
+        """Return the section that a requested page stands for after redirects, or None if it is not a section's page.
+
+        The requested URL decides whether a section is meant. The final one may have the section's new name.
+        """
         if cls.from_page(url, story_urls) is None:
             return None
         return cls.from_page(final_url, story_urls) or cls(section_of(url))
@@ -44,7 +47,7 @@ class SectionPage:
         return tuple(filter(names_section, common_folders(self.story_urls))) or (self.name,)
 
     def is_own_feed(self, url: str, story_urls: Collection[str]) -> bool:
-        """Whether a feed with these stories is the section's, and so needs no filter.
+        """Return whether a feed with these stories is the section's own, and so needs no filter.
 
         It is if it has the section's name. One with another name must share most stories with the page.
         """

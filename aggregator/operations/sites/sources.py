@@ -10,7 +10,7 @@ from aggregator.errors import AggregatorError
 def extract_links(
     kind: str, body: bytes, url: str, max_bytes: int, content_type: str = "", *, on_limit: OnLimit = ignore_limit
 ) -> tuple[Link, ...]:
-    """The links in a "feed", "sitemap" or "listing". For a sitemap index, these are links to sitemaps.
+    """Return the links in a "feed", "sitemap" or "listing". For a sitemap index, these are links to sitemaps.
 
     max_bytes: the limit for a decompressed sitemap. Raises UnreadableSource, TooLarge or BadEncoding.
     """
@@ -24,7 +24,7 @@ def extract_links(
 
 
 def is_feed(body: bytes, url: str, content_type: str = "") -> bool:
-    """Whether the document is a feed with at least one link."""
+    """Return whether the document is a feed with at least one link."""
     try:
         return bool(feeds.parse_feed(body, url, content_type))
     except AggregatorError:

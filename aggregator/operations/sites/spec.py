@@ -29,7 +29,7 @@ MAX_INLINE_TUPLE_CHARS = 90
 
 
 def site_name_from_url(url: str) -> str:
-    """A name for the site at *url*: its domain without the suffix, or its name on a platform. Raises BadUrl."""
+    """Derive a site's name from its URL: the domain without its suffix, or its name on a platform. Raises BadUrl."""
     account = _ACCOUNT.search(canonical(url))
     label = account[1] if account else outlet_domain(url).removeprefix("www.").partition(":")[0].partition(".")[0]
     name = re.sub(r"[^a-z0-9]", "", label.lower())[:MAX_NAME_CHARS]
@@ -39,7 +39,10 @@ def site_name_from_url(url: str) -> str:
 
 
 def site_name_from_title(title: str, url: str) -> str:
-    """A name for a subscription. On a platform, whose domain says nothing about the outlet, it is made of the title."""
+    """Derive a site's name for a subscription from its URL or, if it is on a platform, from its title.
+
+    The domain of a platform says nothing about the outlet.
+    """
     if site_of(url) not in SHARED_HOSTS and not is_shared(url):
         return site_name_from_url(url)
     name = re.sub(r"[^a-z0-9]", "", normalise_name(title))[:MAX_NAME_CHARS]
@@ -47,7 +50,7 @@ def site_name_from_title(title: str, url: str) -> str:
 
 
 def unused_name(name: str, used_names: Container[str]) -> str:
-    """The name, with a number appended if it is already in use."""
+    """Return the name, with a number appended if it is already in use."""
     candidate, number = name, 1
     while candidate in used_names:
         number += 1
@@ -65,9 +68,10 @@ def validate_site(name: str, language: str, country: str) -> None:
 def generate_spider(
     name: str, sources: SourceCandidates, language: str = DEFAULT_LANGUAGE, country: str = DEFAULT_COUNTRY
 ) -> str:
-    """The Python source of a spider.
+    """Return the Python source code of a spider for a new site.
 
-    Raises BadInput if the name, language or country is malformed or there is no source, and BadUrl for an invalid URL.
+    Raises BadInput if the name, language or country is malformed or there is no feed, sitemap or listing, and
+    BadUrl for an invalid URL.
     """
     validate_site(name, language, country)
     kinds = [kind for kind in ("feeds", "sitemaps", "listings") if getattr(sources, kind)]
@@ -104,7 +108,7 @@ def generate_spider(
 
 
 def generate_subclass(name: str, spider: type) -> str:
-    """The Python source of a spider that takes the place of a shipped one, and inherits everything from it."""
+    """Return the Python source code of a spider that replaces a shipped one, and inherits everything from it."""
     docstring = _printable_line(spider.__doc__ or "")
     lines = [
         f'"""Additions to the shipped spec of {spider.__name__}."""',
@@ -121,12 +125,12 @@ def generate_subclass(name: str, spider: type) -> str:
 
 
 def format_items(texts: Iterable[str]) -> str:
-    """Python string literals, separated by commas."""
+    """Format the texts as Python string literals, separated by commas."""
     return ", ".join(map(_string_literal, texts))
 
 
 def spiders_directory(home: Path) -> Path:
-    """The `spiders/` directory of the project at *home* or, if it has none, the package's."""
+    """Return the `spiders/` directory of the project at *home* or, if it has none, the package's."""
     directory = home / "spiders"
     return directory if directory.is_dir() else project.PACKAGE_DIR / "spiders"
 
@@ -159,12 +163,12 @@ def _printable_line(text: str) -> str:
 
 
 def _docstring_text(title: str) -> str:
-    """The title without the double quotes and backslashes that could end a docstring."""
+    """Return the title as safe text for a docstring, without the double quotes and backslashes that could end it."""
     return re.sub(r"[\"\\]", "'", _printable_line(title))[:MAX_DOCSTRING_CHARS].rstrip(". ")
 
 
 def class_name(name: str) -> str:
-    """The name of the class of a generated spider."""
+    """Return the class name for the generated spider of the site with this name."""
     title = name.title()
     is_reserved = keyword.iskeyword(title) or title == "NewsSpider"
     return f"{title}Site" if is_reserved else title
@@ -184,5 +188,5 @@ def _tuple_literal(urls: Iterable[str]) -> str:
 
 
 def _string_literal(text: str) -> str:
-    """An ASCII-only Python string literal in double quotes."""
+    """Return the text as an ASCII-only Python string literal in double quotes."""
     return '"' + ascii(text)[1:-1].replace("\\'", "'").replace('"', '\\"') + '"'

@@ -42,7 +42,10 @@ class NamedUrl:
 
 
 def find_urls(text: str) -> Iterator[NamedUrl]:
-    """The URLs in a line of text, made absolute. URLs without a scheme count only if the line has none with one."""
+    """Yield the URLs in a line of text, made absolute, each with the name that stands beside it.
+
+    URLs without a scheme count only if the line has none with one.
+    """
     text = flatten_links(text)
     matches = list(_FULL_URL.finditer(text))
     if not matches:
@@ -59,7 +62,7 @@ def find_urls(text: str) -> Iterator[NamedUrl]:
 
 
 def extract_url(text: str) -> str:
-    """The first URL in the text, without tracking parameters. Raises BadInput if there is none."""
+    """Return the first URL in the text, without tracking parameters. Raises BadInput if there is none."""
     link = next(find_urls(text), None)
     if link is None:
         raise BadInput(f"no URL found in {text[:200]!r}; use the form https://HOST/PATH")
@@ -67,7 +70,7 @@ def extract_url(text: str) -> str:
 
 
 def _is_host(name: str) -> bool:
-    """Whether the text is a host name, such as "news.example.com" but not "Mr.Smith"."""
+    """Return whether the text is a host name, such as "news.example.com" but not "Mr.Smith"."""
     return name.lower().startswith("www.") or bool(registered_domain(name))
 
 
@@ -84,7 +87,7 @@ def _ends_with_unmatched_bracket(url: str) -> bool:
 
 
 def _find_name(before: str, after: str) -> str:
-    """The name in the text before or after a URL; empty if there is none."""
+    """Return the name in the text before or after a URL, or an empty string if there is none."""
     if title := _NEWSBOAT_TITLE.search(after) or _LINK_TEXT.search(after):
         name = next(filter(None, title.groups()), "")
         return " ".join(name.split())

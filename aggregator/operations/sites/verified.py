@@ -9,12 +9,12 @@ from aggregator.utils.files import open_replacement
 
 
 def verified_dates_path(home: Path) -> Path:
-    """The file for the project in the directory *home*."""
+    """Return the path of the file with the dates of successful site checks, for the project in *home*."""
     return home / "var" / "sites.json"
 
 
 def load_verified_dates(home: Path) -> Mapping[str, str]:
-    """The date ("2026-11-23") of the last successful check, by site. Raises BadInput if the file is corrupt."""
+    """Return the date ("2026-11-23") of each site's last successful check. Raises BadInput if the file is corrupt."""
     path = verified_dates_path(home)
     try:
         dates = json.loads(path.read_text(encoding="utf-8"))["verified"]

@@ -39,7 +39,10 @@ class SpecChange:
 
 
 def load_sites(modules: Sequence[str]) -> dict[str, Site]:
-    """The specs in SPIDER_MODULES, sorted by name. They have neither arguments nor a crawler. Raises BadSetting."""
+    """Return an instance of each news spider in SPIDER_MODULES, by name and sorted. Raises BadSetting.
+
+    The instances have neither arguments nor a crawler.
+    """
     scan = scan_sites(modules, on_fault="raise")  # a site whose file is broken must not be added a second time
     return {name: spider.__new__(spider) for name, spider in sorted(scan.news_spiders.items())}
 
@@ -123,7 +126,10 @@ class SiteWriter:
 
 
 def _choose_extension(sites: Iterable[Site], sources: SourceCandidates) -> tuple[Site, Additions] | None:
-    """Of the sites of one outlet, that which needs the fewest changes to take the sources, with these changes."""
+    """Return the one of an outlet's sites that needs the fewest changes to take the sources, with those changes.
+
+    A site that already has the sources' host is preferred. The result is None if no site can take them.
+    """
     plans = [(site, additions) for site in sites if (additions := plan_additions(site, sources)) is not None]
     host = outlet_host(sources.home or (*sources.feeds, *sources.sitemaps, *sources.listings)[0])
     return min(plans, key=lambda plan: (host not in plan[0].url_scope.hosts, len(plan[1])), default=None)
@@ -150,7 +156,10 @@ def _describe_extension(site: Site, additions: Additions) -> Iterator[str]:
 
 
 def _save_keeping_mode(path: Path, source: str) -> None:
-    """A spec may hold a password, and be readable only by its owner."""
+    """Write a spec's source code to a file, keeping the file's permissions if it exists.
+
+    A spec may hold a password, and be readable only by its owner.
+    """
     mode = stat.S_IMODE(path.stat().st_mode) if path.exists() else None
     save(path, [source])
     if mode is not None:

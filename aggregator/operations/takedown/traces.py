@@ -44,14 +44,20 @@ class TraceFilter:
         self._deleted_ids = load_unfinished(index, self._merged.site) if self._merged.site else set()
 
     def covers_story(self, story: str, url: str) -> bool:
-        """Also accepts the stories of a site that an earlier try has deleted from the index."""
+        """Return whether a takedown covers the story with this id and URL, and note the takedown in `matched`.
+
+        This includes the stories of a site that an earlier try has deleted from the index.
+        """
         if self._deleted_ids and not self._deleted_ids.isdisjoint((story, story_id(normalise_url(url)))):
             self.matched.add(self._merged.site)
             return True
         return self._is_covered(lambda target: target.covers_story(story, url))
 
     def covers_record(self, record: ArchivedPage) -> bool:
-        """See `TakedownTarget.covers_record`."""
+        """Return whether a takedown covers this archived page, and note the takedown in `matched`.
+
+        See `TakedownTarget.covers_record`.
+        """
         return self._is_covered(lambda target: target.covers_record(record))
 
     def _is_covered(self, is_covered_by: Callable[[TakedownTarget], bool]) -> bool:
