@@ -9,7 +9,7 @@ _LANGUAGES = [read_sections(path) for path in sorted((Path(__file__).parent / "d
 
 
 def _phrases(section: str) -> str:
-    """A group that matches the phrases of one section, in all languages."""
+    """Return a regular expression group that matches the phrases of one section, in all languages."""
     return f"(?:{'|'.join(phrase for sections in _LANGUAGES for phrase in sections.get(section, ()))})"
 
 

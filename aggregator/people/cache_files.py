@@ -21,7 +21,7 @@ _CHUNK_BYTES = 2**18
 
 
 def cache_directories() -> list[Path]:
-    """The user's cache directory, then that of the current project. They may not exist yet."""
+    """Return the gazetteer's cache directories: the user's, then the current project's. They may not exist yet."""
     directories = []
     user_cache = Path(os.environ.get("XDG_CACHE_HOME", ""))
     if not user_cache.is_absolute():
@@ -36,7 +36,10 @@ def cache_directories() -> list[Path]:
 
 
 def find_cache_file(cache_key: str) -> Path | None:
-    """An undamaged file with this key, which is marked as recently used. Damaged ones are deleted."""
+    """Return the path of an undamaged cache file with this key, or None if there is none.
+
+    The file is marked as recently used. Damaged ones are deleted.
+    """
     for directory in cache_directories():
         with suppress(OSError):
             for path in directory.glob(f"{cache_key}.*.sqlite"):

@@ -13,7 +13,7 @@ _NOUNS = {"reality": "reality TV personality", "radio": "radio presenter", "dj":
 
 
 def describe_person(entry: Entry, today: date | None = None) -> str:
-    """A phrase such as "Mara Quill, the singer born in 1958", with as much of it as the gazetteer knows.
+    """Return a phrase such as "Mara Quill, the singer born in 1958", with as much of it as the gazetteer knows.
 
     Minors and private people get only their name, as in `get_facts`.
     """
@@ -23,7 +23,10 @@ def describe_person(entry: Entry, today: date | None = None) -> str:
 
 
 def describe_facts(person: Person) -> str:
-    """Like `describe_person`, for facts that may be shown."""
+    """Return a phrase with a person's name, occupation and year of birth, where these are known.
+
+    Unlike `describe_person`, this does not check whether the facts may be shown.
+    """
     occupation = next((word for word in person.occupations if word != OTHER_OCCUPATION), "")
     details = [f"the {_NOUNS.get(occupation, occupation)}"] if occupation else []
     if person.born and occupation != BAND:
@@ -32,7 +35,7 @@ def describe_facts(person: Person) -> str:
 
 
 def describe_tagged(person: TaggedPerson | Person, gazetteer: Gazetteer, today: date) -> str:
-    """Like `describe_person`, but only the name if the gazetteer has no entry with this id."""
+    """Describe a tagged person as `describe_person` does, or return just the name if the gazetteer lacks the id."""
     entry = gazetteer.entries.get(person.id)
     return describe_person(entry, today) if entry else person.name
 

@@ -12,10 +12,10 @@ _FORMAT_HINT = "Each line must be a JSON object with id, title and text."
 
 
 def tag_lines(lines: Iterable[str], tagger: Tagger) -> Iterator[str]:
-    """For each input line {id, title, text}, yield a line {id, celebrities: [{id, name, qid, role}]}.
+    """Tag each input line {id, title, text}, and yield a line {id, celebrities: [{id, name, qid, role}]} for it.
 
-    The input id is a string or an integer. An invalid line yields {id, line, error}, with a null id if it has no valid
-    one, and processing continues. Blank lines are skipped.
+    The input id is a string or an integer. An invalid line yields {id, line, error}, with a null id if it has no
+    valid one, and processing continues. Blank lines are skipped.
     """
     for line_number, line in enumerate(lines, 1):
         if line.strip():

@@ -92,12 +92,15 @@ def _mask_quotation(quotation: re.Match[str]) -> str:
 
 
 def _has_capitals_of_title(text: str) -> bool:
-    """Whether only words such as "of" and "de" are in small letters."""
+    """Return whether the text is in title case, with only words such as "of" and "de" in lower case."""
     return all(word in FUNCTION_WORDS or word in PARTICLES for word in text.split() if word.islower())
 
 
 def _is_entry(line: str) -> bool:
-    """Whether the line has a name alone, or set off from a work or a part: "Al Fenn, “Tarn”", "Al Fenn as the cook"."""
+    """Return whether a line is an entry in a list of people: a name alone, or set off from a work or a role.
+
+    Examples are "Al Fenn, “Tarn”" and "Al Fenn as the cook".
+    """
     other_parts = _list_parts_beside_name(line)
     if other_parts is None or any(map(_is_clause, other_parts)):
         return False
@@ -105,7 +108,7 @@ def _is_entry(line: str) -> bool:
 
 
 def _may_be_headline(line: str) -> bool:
-    """Whether an entry begins with a name, and goes on to describe or quote that person."""
+    """Return whether a list entry may be a headline, as it begins with a name and then describes or quotes them."""
     first_part, *other_parts = _SEPARATOR.split(_mask_works(line))
     if not _is_full_name(first_part.split()):
         return False
@@ -131,14 +134,17 @@ def _list_parts_beside_name(line: str) -> list[str] | None:
 
 
 def _continues_as_headline(text: str, parts: Sequence[str]) -> bool:
-    """Whether a name at the start goes on as in "Al Fenn: I Quit" or "Al Fenn, Tarn Star, Dies"."""
+    """Return whether a name at the start continues as a headline: "Al Fenn: I Quit", "Al Fenn, Tarn Star, Dies"."""
     if text.startswith(f"{parts[0]}:") and _is_full_name(parts[0].split()):
         return parts[1:2] != [_WORK]
     return any(key(part.split()[0]) in _HEADLINE_VERBS for part in parts[2:])
 
 
 def _is_clause(part: str) -> bool:
-    """Whether a part has a verb or asks a question, or its words go on after a name or a quoted title."""
+    """Return whether a part of a line is a clause, and not just a name or a title.
+
+    It is if it has a verb or asks a question, or if its words go on after a name or a quoted title.
+    """
     words = part.split()
     if not _HEADLINE_VERBS.isdisjoint(words) or part.endswith("?"):
         return True
@@ -148,7 +154,7 @@ def _is_clause(part: str) -> bool:
 
 
 def _refers_to_person(part: str) -> bool:
-    """Whether capitalised words are about the person or a relative: "Inside Her Barn", "Wife Seen On Yacht"."""
+    """Return whether capitalised words are about the person or a relative: "Inside Her Barn", "Wife Seen On Yacht"."""
     words = key(part).split()
     if len(words) < MIN_CLAUSE_WORDS or not part[0].isupper() or not _has_capitals_of_title(part):
         return False
@@ -156,19 +162,19 @@ def _refers_to_person(part: str) -> bool:
 
 
 def _quotes_speech(line: str) -> bool:
-    """Whether a colon introduces what somebody said, and not a title: "Al Fenn: “I Was Afraid”"."""
+    """Return whether a colon introduces what somebody said rather than a title, as in: Al Fenn: “I Was Afraid”."""
     quotation = _QUOTATION_AFTER_COLON.search(line)
     return quotation is not None and key(quotation[1]) in SPEECH_OPENINGS
 
 
 def _has_only_names(part: str, is_name: Callable[[Sequence[str]], bool]) -> bool:
-    """Whether it is one name, or several that are joined, of which some may be single words or bands."""
+    """Return whether a part of a line is one name, or several joined ones, of which some may be one word or bands."""
     names = [name.split() for name in _JOINT.split(part)]
     return all(map(_has_shape_of_name, names)) and any(map(is_name, names))
 
 
 def _is_full_name(words: Sequence[str]) -> bool:
-    """Whether the words are a person's first name and surname, unlike "Best Picture"."""
+    """Return whether the words are a person's first name and surname, unlike "Best Picture"."""
     if len(words) < 2 or not _has_shape_of_name(words):
         return False
     first_word, last_word = key(words[0]), key(words[-1])
@@ -178,7 +184,10 @@ def _is_full_name(words: Sequence[str]) -> bool:
 
 
 def _has_shape_of_name(words: Sequence[str]) -> bool:
-    """Whether they are a few capitalised words, without a possessive, a verb or a word such as "Is" after the first."""
+    """Return whether the words look like a name, being a few capitalised words without a possessive.
+
+    After the first word, there must be no verb and no word such as "Is".
+    """
     if not 0 < len(words) <= MAX_NAME_WORDS:
         return False
     if not all(_NAME_WORD.fullmatch(word) and (word[0].isupper() or word in PARTICLES) for word in words):

@@ -54,7 +54,10 @@ def _is_own_tie(gazetteer: Gazetteer, slug: str, relative: RelatedPerson) -> boo
 
 
 def _is_own_group(gazetteer: Gazetteer, slug: str, membership: GroupMembership) -> bool:
-    """A shipped couple counts too if it is current only because the operator says so."""
+    """Return whether a person's membership in a group or couple comes from the operator's own list.
+
+    A shipped couple counts too if it is current only because the operator says so.
+    """
     if membership.kind != "couple":
         return any(group.name == membership.name and group.origin == FROM_USER for group in gazetteer.groups_of(slug))
     couples = [couple for couple in gazetteer.couples if couple.name == membership.name]

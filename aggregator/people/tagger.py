@@ -102,10 +102,11 @@ class Tagger:
         return self._resolver.resolve_listed_names(title, body, language).identified_ids
 
     def tag_story(self, story: Story) -> Tagging:
-        """Like `tag`, and add the people who are named only in `story.extra_text` (embedded posts, captions).
+        """Tag the people in a story as `tag` does, and add those who are named only in `story.extra_text`.
 
-        These people have the role "mention" and no `Mention`, because offsets refer to the title or the body.
-        The story's URL and section can supply a full name, and its date can show that a stated age is a namesake's.
+        That text has embedded posts and captions. Its people have the role "mention" and no `Mention`, because offsets
+        refer to the title or the body. The story's URL and section can supply a full name, and its date can show that a
+        stated age is a namesake's.
         """
         year = story.published.year if story.published else None
         if type(self).tag is Tagger.tag:
@@ -139,7 +140,7 @@ class Tagger:
 
 
 def may_be_from_extra_text(person: TaggedPerson, story: Story) -> bool:
-    """Whether `Tagger.tag_story` can have given the story this tag without a `Mention`."""
+    """Return whether this tag may come from the story's extra text, for which `Tagger.tag_story` gives no `Mention`."""
     return bool(story.extra_text) and person.role == "mention"
 
 

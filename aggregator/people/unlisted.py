@@ -14,19 +14,22 @@ _FIRST_NAME = re.compile(r"\b[A-Z]\w+ $")  # before a surname, which is then a r
 
 
 def unlisted_id(name: str) -> str:
-    """A temporary id for whoever has this name. It is never stored."""
+    """Return a temporary id for somebody with this name who is not in the gazetteer. It is never stored."""
     return _PREFIX + key(name)
 
 
 def tag_unlisted(story: Story, ids: Collection[str]) -> Story:
-    """The story with a tag and mentions for each `unlisted_id` among the ids whose name it prints."""
+    """Return the story with a tag and mentions added for each `unlisted_id` among the ids whose name it contains."""
     for person_id in sorted(id for id in ids if id.startswith(_PREFIX)):
         story = tag_printed_name(story, person_id, person_id.removeprefix(_PREFIX))
     return story
 
 
 def tag_printed_name(story: Story, person_id: str, name: str) -> Story:
-    """The story with a tag and mentions under this id, if it prints the name. The tag has the printed spelling."""
+    """Return the story with a tag and mentions added under this id, if it contains the name.
+
+    The tag has the spelling that the story uses.
+    """
     name = key(name)
     stored = [person for person in story.names if key(person.name) == name]
     salience = stored[0].salience if stored else 0.0
@@ -45,7 +48,10 @@ def tag_printed_name(story: Story, person_id: str, name: str) -> Story:
 
 
 def find_name(name: str, person_id: str, field: Field, text: str) -> Iterator[Mention]:
-    """Where a text prints a name, whatever its case, accents and punctuation, and with or without a nickname."""
+    """Yield a mention for each place where a text has the name, whatever its case, accents and punctuation.
+
+    The name is found with or without a quoted nickname in it.
+    """
     without_nicknames = QUOTED_NICKNAME.sub(lambda nickname: " " * len(nickname[0]), text)  # the offsets stay
     mentions = [*_find_words(name, person_id, field, text, text)]
     if without_nicknames != text:

@@ -18,19 +18,19 @@ class WordLists:
         self.sections = read_sections(WORDS_DIR / f"{name}.txt")
 
     def words(self, section: str) -> frozenset[str]:
-        """The entries of a list. Raises KeyError if the file has no such list."""
+        """Return the entries of a word list as a set. Raises KeyError if the file has no such list."""
         return frozenset(self.sections[section])
 
     def optional_entries(self, section: str) -> tuple[str, ...]:
-        """The entries of a list, or none if the file has no such list."""
+        """Return the entries of a word list, or an empty tuple if the file has no such list."""
         return self.sections.get(section, ())
 
     def topics(self) -> dict[str, frozenset[str]]:
-        """The lists that are headed "topic NAME", by name."""
+        """Return the word lists that are headed "topic NAME", by name."""
         sections = (section for section in self.sections if section.startswith(_TOPIC_PREFIX))
         return {section.removeprefix(_TOPIC_PREFIX): self.words(section) for section in sections}
 
     def mapping(self, section: str) -> dict[str, frozenset[str]]:
-        """A list whose entries have the form "key: word word"."""
+        """Parse a list whose entries have the form "key: word word" into a dict of word sets."""
         pairs = (entry.split(":") for entry in self.sections[section])
         return {key: frozenset(words.split()) for key, words in pairs}

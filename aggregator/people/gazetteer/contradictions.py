@@ -7,7 +7,10 @@ from aggregator.people.spelling.fold import key
 
 
 def contradictions(entries: Mapping[str, Entry], couples: Sequence[Couple], groups: Sequence[Group]) -> Iterator[str]:
-    """One message per conflict. entries: by id."""
+    """Yield one message for each conflict among the people, couples and groups, such as a shared alias.
+
+    entries: by id.
+    """
     yield from _find_shared_aliases(entries)
     yield from _find_invalid_links(entries)
     yield from _find_unknown_members(entries, couples, groups)
@@ -15,7 +18,7 @@ def contradictions(entries: Mapping[str, Entry], couples: Sequence[Couple], grou
 
 
 def find_duplicate_ids(entries: Iterable[Entry]) -> Iterator[str]:
-    """A message for each entry whose id an earlier entry uses."""
+    """Yield a message for each entry whose id an earlier entry uses."""
     first_by_id: dict[str, Entry] = {}
     for entry in entries:
         person = entry.person
@@ -36,7 +39,7 @@ def find_duplicate_ids(entries: Iterable[Entry]) -> Iterator[str]:
 
 
 def describe_invalid_link(entry: Entry, link: Relationship) -> str:
-    """The message for a link with an unknown kind or an unknown person."""
+    """Return the error message for a link with an unknown kind or an unknown person."""
     return (
         f"invalid link {link.kind}:{link.person} of {entry.person.name!r}. "
         f"Use an existing id and one of: {', '.join(KINDS)}"
@@ -76,7 +79,7 @@ def _find_unknown_members(
 
 
 def _find_group_conflicts(groups: Sequence[Group]) -> Iterator[str]:
-    """Unknown kinds, and ids or unconditional names that two groups share."""
+    """Yield a message for each group of an unknown kind, and each id or unconditional name that two groups share."""
     owners: dict[tuple[str, str], Group] = {}
     for group in groups:
         if group.kind not in GROUP_KINDS:

@@ -33,8 +33,9 @@ class Journal:
         *,
         load: Callable[[Path, Path | None], Gazetteer] = loading.load,
     ) -> None:
-        """people_file: the PEOPLE_FILE setting; the file need not exist. folder: replaces the shipped data files.
+        """Create the journal for a people file.
 
+        people_file: the PEOPLE_FILE setting; the file need not exist. folder: replaces the shipped data files.
         load: loads the current people for a change to a roster. `people.load` is faster, because it has a cache.
         """
         self._people_file = people_file
@@ -47,7 +48,7 @@ class Journal:
         return record.journal_path(self._people_file)
 
     def read(self) -> JournalContents:
-        """Raises BadInput if the file cannot be read at all."""
+        """Read the journal's contents. Raises BadInput if the file cannot be read at all."""
         return record.read(self.path)
 
     def write(self, operation: Operation, reason: str = "", at: datetime | None = None) -> JournalEntry:
@@ -115,7 +116,10 @@ class Journal:
             raise ChangeRefused(_describe_refusal(entries, new_problems[0]))
 
     def _find_new_roster_problems(self, changed: JournalContents) -> list[str]:
-        """The people stay as they are, so they need no check."""
+        """Return the problems with rosters that the changed journal has and the current one does not.
+
+        The people stay as they are, so they need no check.
+        """
         before = self._load(self._people_file, self._folder)
         after = before.with_rosters(loading.build_rosters(changed.active_entries))
         return sorted(set(find_roster_problems(after)) - set(find_roster_problems(before)))

@@ -27,11 +27,11 @@ _NON_PERSON_FILES = ("couples.csv", "groups.csv", "not_people.csv", "merged.csv"
 
 
 def load(own: Path | None = None, folder: Path | None = None) -> Gazetteer:
-    """The shipped gazetteer, extended by the user's people file *own* and its journal if they exist.
+    """Load the shipped gazetteer, extended by the user's people file *own* and its journal if they exist.
 
-    folder: replaces the shipped data files. Journal entries that are damaged, or that conflict with a newer release,
-    are skipped and logged. Raises BadGazetteer if a file cannot be read or conflicts with another. The shipped files
-    alone are not validated here, because the tests do that before a release.
+    folder: replaces the shipped data files. Journal entries that are damaged, or that conflict with a newer
+    release, are skipped and logged. Raises BadGazetteer if a file cannot be read or conflicts with another. The
+    shipped files alone are not validated here, because the tests do that before a release.
     """
     if folder is None and (own is None or not has_user_data(own)):
         return load_shipped(DATA)
@@ -40,13 +40,13 @@ def load(own: Path | None = None, folder: Path | None = None) -> Gazetteer:
 
 @cache
 def load_shipped(folder: Path) -> Gazetteer:
-    """The gazetteer of a data directory. People are parsed on first use. Raises BadGazetteer."""
+    """Load the gazetteer of a data directory. People are parsed on first use. Raises BadGazetteer."""
     merged = table.read_merged_ids(folder / "merged.csv")
     return Gazetteer(Rows(_person_files(folder)), *_read_non_person_files(folder), merged=merged)
 
 
 def load_draft(people_file: Path | None, folder: Path | None = None) -> GazetteerDraft:
-    """The shipped files and the people file, without the journal. Raises BadGazetteer."""
+    """Load the shipped files and the people file into a draft, without applying the journal. Raises BadGazetteer."""
     sources = _SourceData.read(people_file, folder)
     for problem in find_duplicate_ids(sources.entries):
         raise BadGazetteer(problem)
@@ -54,7 +54,10 @@ def load_draft(people_file: Path | None, folder: Path | None = None) -> Gazettee
 
 
 def load_for_check(people_file: Path | None) -> tuple[tuple[str, ...], Gazetteer]:
-    """Like `load`, but returns all conflicts instead of raising the first. With conflicts, the gazetteer is empty."""
+    """Load the gazetteer as `load` does, but return (conflicts, gazetteer) instead of raising the first conflict.
+
+    If there are conflicts, the gazetteer is empty.
+    """
     sources = _SourceData.read(people_file, DATA)
     if conflicts := sources.find_conflicts():
         return (*sources.problems, *conflicts), Gazetteer()
@@ -62,19 +65,19 @@ def load_for_check(people_file: Path | None) -> tuple[tuple[str, ...], Gazetteer
 
 
 def file_signature(people_file: Path | None = None) -> Hashable:
-    """A value that changes when the people file or the journal does."""
+    """Return a value that changes when the people file or the journal does."""
     paths = () if people_file is None else (people_file, record.journal_path(people_file))
     stats = (path.stat() for path in paths if exists(path))
     return DATA, *((stat.st_mtime_ns, stat.st_size) for stat in stats)
 
 
 def has_user_data(people_file: Path) -> bool:
-    """Whether a journal exists or the people file defines anything. Raises BadGazetteer."""
+    """Return whether a journal exists or the people file defines anything. Raises BadGazetteer."""
     return exists(record.journal_path(people_file)) or has_own_tables(people_file)
 
 
 def has_own_tables(people_file: Path) -> bool:
-    """Whether the people file defines anything. Raises BadGazetteer."""
+    """Return whether the people file defines anything. Raises BadGazetteer."""
     return exists(people_file) and people_toml.has_tables(people_file)
 
 
@@ -138,7 +141,10 @@ class _SourceData:
 
     @classmethod
     def read(cls, people_file: Path | None, folder: Path | None) -> _SourceData:
-        """Raises BadGazetteer at the first row that cannot be read."""
+        """Read the shipped data files and the user's people file, and combine them.
+
+        Raises BadGazetteer at the first row that cannot be read.
+        """
         if folder:
             people = list(table.read_people(*_person_files(folder)))
         else:
@@ -169,11 +175,11 @@ class _SourceData:
 def _combine_people(
     shipped: Sequence[Entry], user_people: Sequence[Entry], old_ids: Mapping[str, str]
 ) -> tuple[list[Entry], dict[str, str], list[str]]:
-    """The shipped people followed by the user's, and the `merged` and `problems` of `_SourceData`.
+    """Combine the shipped people with the user's, and return them with the `merged` and `problems` of `_SourceData`.
 
-    A later release may ship a person whom the user has added, or give one of their names to someone else. So entries
-    with the same canonical name are merged under the shipped id, and the user's facts win. A user's alias wins over a
-    shipped alias, but is ignored if it is a shipped person's canonical name.
+    The shipped people come first. A later release may ship a person whom the user has added, or give one of their
+    names to someone else. So entries with the same canonical name are merged under the shipped id, and the user's
+    facts win. A user's alias wins over a shipped alias, but is ignored if it is a shipped person's canonical name.
     """
     shipped_by_id = by_id(shipped)
     user_names = _unconditional_names(user_people)
@@ -216,7 +222,7 @@ def _unconditional_names(entries: Iterable[Entry]) -> set[str]:
 
 
 def _find_shipped_id(entry: Entry, shipped_by_id: Mapping[str, Entry], shipped_id_by_name: Mapping[str, str]) -> str:
-    """The id under which one of the user's people is shipped, or an empty string."""
+    """Return the id under which one of the user's people is also in the shipped list, or an empty string."""
     slug, name = entry.person.id, key(entry.person.name)
     if slug in shipped_by_id:
         shipped = shipped_by_id[slug]
@@ -229,7 +235,10 @@ def _find_shipped_id(entry: Entry, shipped_by_id: Mapping[str, Entry], shipped_i
 
 
 def _without_aliases(entry: Entry, names: Collection[str]) -> Entry:
-    """The entry without these folded names. The canonical name and aliases with a condition stay."""
+    """Return the entry without the aliases that have these folded names.
+
+    The canonical name and aliases with a condition stay.
+    """
     aliases = entry.aliases[1:]
     remaining = tuple(alias for alias in aliases if alias.needs or key(alias.text) not in names)
     if len(remaining) == len(aliases):

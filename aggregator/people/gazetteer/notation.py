@@ -11,7 +11,10 @@ _LINK = re.compile(r"(?P<kind>[^:]*):(?P<person>[^@]*)(?:@(?P<since>[0-9]{4})?-(
 
 
 def parse_alias(text: str, source: str) -> Alias:
-    """source: the file and line, for the error message. Raises BadGazetteer."""
+    """Parse an alias of the form `NAME` or `NAME {topic, topic}`. Raises BadGazetteer if it is invalid.
+
+    source: the file and line, for the error message.
+    """
     if "{" not in text and "}" not in text and key(text):
         return Alias(text.strip())
     match = _ALIAS.fullmatch(text.strip())
@@ -22,7 +25,10 @@ def parse_alias(text: str, source: str) -> Alias:
 
 
 def parse_link(text: str, source: str) -> Relationship:
-    """source: the file and line, for the error message. Raises BadGazetteer."""
+    """Parse a link between people of the form `KIND:ID` or `KIND:ID@FROM-TO`. Raises BadGazetteer if it is invalid.
+
+    source: the file and line, for the error message.
+    """
     if ":" not in text:
         raise BadGazetteer(f"{source}: link {text!r} has no kind. Use KIND:ID")
     match = _LINK.fullmatch(text.strip())
@@ -36,7 +42,7 @@ def parse_link(text: str, source: str) -> Relationship:
 
 
 def format_alias(alias: Alias) -> str:
-    """The inverse of `parse_alias`."""
+    """Format an alias as `NAME` or `NAME {topic, topic}`. This is the inverse of `parse_alias`."""
     if not alias.needs:
         return alias.text
     conditions = ", ".join(sorted(alias.needs))
@@ -44,12 +50,12 @@ def format_alias(alias: Alias) -> str:
 
 
 def format_link(link: Relationship) -> str:
-    """The inverse of `parse_link`."""
+    """Format a link as `KIND:ID` or `KIND:ID@FROM-TO`. This is the inverse of `parse_link`."""
     end = link.until or ("?" if link.ended else "")
     years = f"@{link.since or ''}-{end}" if link.since or end else ""
     return f"{link.kind}:{link.person}{years}"
 
 
 def slug(name: str) -> str:
-    """The id for a name: "Mara Quill" becomes "mara-quill". An id is returned unchanged."""
+    """Return the id for a name: "Mara Quill" becomes "mara-quill". An id is returned unchanged."""
     return key(name).replace(" ", "-")

@@ -22,12 +22,18 @@ _TYPE_NAMES: dict[type, str] = {int: "an integer", str: "a string"}
 
 
 def has_tables(path: Path) -> bool:
-    """Whether the file defines a person, couple or group. Raises BadGazetteer if it has none and is invalid TOML."""
+    """Return whether the file defines a person, couple or group.
+
+    Raises BadGazetteer if it has none and is invalid TOML.
+    """
     return _TABLE_HEADER.search(path.read_bytes()) is not None or any(_read_tables(path).values())
 
 
 def read(path: Path) -> tuple[tuple[Entry, ...], tuple[Couple, ...], tuple[Group, ...]]:
-    """Raises BadGazetteer for invalid TOML, a missing name, an unknown field or a value of the wrong type."""
+    """Read the user's people file, and return its people, couples and groups.
+
+    Raises BadGazetteer for invalid TOML, a missing name, an unknown field or a value of the wrong type.
+    """
     tables = _read_tables(path)
 
     def with_sources(name: str) -> list[tuple[dict[str, Any], str]]:
@@ -81,7 +87,7 @@ def _parse_person(table: Mapping[str, Any], source: str) -> Entry:
 
 
 def _parse_couples(table: Mapping[str, Any], source: str) -> list[Couple]:
-    """One `Couple` for each name in the table. Its people are given by id or full name."""
+    """Return one `Couple` for each name in a [[couple]] table. Its people are given by id or full name."""
     if set(table) != {"names", "people"} or not all(map(_is_string_list, table.values())):
         raise BadGazetteer(f'{source}: invalid couple {table!r}. Use names = ["..."] and people = ["...", "..."]')
     return [Couple(name, tuple(map(slug, table["people"])), source) for name in table["names"]]
@@ -96,7 +102,10 @@ def _parse_group(table: Mapping[str, Any], source: str) -> Group:
 
 
 def _get_name(table: Mapping[str, Any], optional_fields: Mapping[str, type], source: str) -> str:
-    """The name in a table. Unknown fields are reported first, because one may be a misspelling of "name"."""
+    """Return the name in a TOML table. Raises BadGazetteer for an unknown field, or a missing or invalid name.
+
+    Unknown fields are reported first, because one may be a misspelling of "name".
+    """
     allowed = {"name", *optional_fields}
     if unknown := set(table) - allowed:
         raise BadGazetteer(f"{source}: unknown field {min(unknown)!r}. Use one of: {', '.join(sorted(allowed))}")

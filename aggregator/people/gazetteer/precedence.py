@@ -16,10 +16,10 @@ _RANKS = {"list": 0, "wikidata": 1, "user": 2}
 
 
 def choose_link(links: Sequence[Relationship]) -> Relationship:
-    """The link to show, of all that were declared between two people.
+    """Choose the link to show from all those that were declared between two people.
 
-    A source that knows of no end may just be out of date. So an end counts whichever source has it, unless the couple
-    got together again afterwards, or the user says otherwise.
+    A source that knows of no end may just be out of date. So an end counts whichever source has it, unless the
+    couple got together again afterwards, or the user says otherwise.
     """
     links = [link for link in links if link.origin == FROM_USER] or links
     links = [link for link in links if not any(_led_to_marriage(link, other) for other in links)]
@@ -32,7 +32,10 @@ def choose_link(links: Sequence[Relationship]) -> Relationship:
 
 
 def _led_to_marriage(link: Relationship, other: Relationship) -> bool:
-    """Whether *link* is a partnership, and the same source says that the two then married. Its end is no separation."""
+    """Return whether *link* is a partnership, and *other* is the later marriage that the same source reports.
+
+    The end of such a partnership is not a separation.
+    """
     if (link.kind, other.kind) != ("partner", "spouse"):
         return False
     wedding_year = other.since or other.until
@@ -46,7 +49,7 @@ def _rank_link(link: Relationship) -> tuple[int, str, bool, int, int]:
 
 
 def with_corrections(entry: Entry, own: Entry) -> Entry:
-    """The entry with every fact that the user states in *own*, their entry for the same person."""
+    """Return the entry updated with every fact that the user states in *own*, their entry for the same person."""
     if "qid" in own.origins and entry.person.qid != own.person.qid:
         entry = _without_wikidata(entry)  # it was about somebody else
     person = replace(

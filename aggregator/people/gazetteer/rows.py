@@ -41,7 +41,10 @@ class Rows(Mapping[str, Entry]):
 
     @classmethod
     def of(cls, lines: Mapping[str, str]) -> Rows:
-        """lines: "SOURCE<tab>LINE" by id, where LINE is as in `table.read_person_lines`, or an entry as JSON."""
+        """Create a `Rows` from lines that are already in memory.
+
+        lines: "SOURCE<tab>LINE" by id, where LINE is as in `table.read_person_lines`, or an entry as JSON.
+        """
         rows = cls()
         rows._lines = lines
         return rows
@@ -70,11 +73,11 @@ class Rows(Mapping[str, Entry]):
         return slug in self._parsed or slug in self._lines
 
     def raw_lines(self) -> Mapping[str, str]:
-        """The lines in the form that `of` takes."""
+        """Return the unparsed lines by id, in the form that `of` takes."""
         return self._lines
 
     def iter_links(self) -> Iterator[tuple[str, str]]:
-        """For each link, the id of the person who declares it and the id of the other person."""
+        """Yield, for each link, the id of the person who declares it and the id of the other person."""
         for slug, text in self._lines.items():
             line = text.split("\t")[1]
             if line.startswith("{"):
@@ -84,7 +87,7 @@ class Rows(Mapping[str, Entry]):
                     yield slug, _split_link(link)[1]
 
     def iter_outlines(self, ids: Iterable[str] | None = None) -> Iterator[Outline]:
-        """The outlines of these people, or of everyone, without creating entries for CSV lines."""
+        """Yield the outlines of these people, or of everyone, without creating full entries for CSV lines."""
         lines = self._lines.items() if ids is None else ((slug, self._lines[slug]) for slug in ids)
         for slug, text in lines:
             line = text.split("\t")[1]
@@ -103,14 +106,14 @@ class Rows(Mapping[str, Entry]):
 
 
 def iter_links(entries: Mapping[str, Entry]) -> Iterator[tuple[str, str]]:
-    """For each link, the id of the person who declares it and the id of the other person."""
+    """Yield, for each link, the id of the person who declares it and the id of the other person."""
     if isinstance(entries, Rows):
         return entries.iter_links()
     return ((slug, link.person) for slug, entry in entries.items() for link in entry.links)
 
 
 def iter_outlines(entries: Mapping[str, Entry], ids: Iterable[str] | None = None) -> Iterator[Outline]:
-    """The outlines of the entries with these ids, or of all entries."""
+    """Yield the outlines of the entries with these ids, or of all entries."""
     if isinstance(entries, Rows):
         return entries.iter_outlines(ids)
     if ids is None:
@@ -139,7 +142,10 @@ def replace_entries(entries: Mapping[str, Entry], changes: Mapping[str, Entry | 
 
 
 def serialize_entries(entries: Mapping[str, Entry], shipped: Mapping[str, Entry] | None = None) -> Mapping[str, str]:
-    """The entries in the form that `Rows.of` takes. The lines of *shipped* are reused for unchanged people."""
+    """Serialise the entries into the lines that `Rows.of` takes, by id.
+
+    The lines of *shipped* are reused for unchanged people.
+    """
     if isinstance(entries, Rows):
         return entries.raw_lines()
     reusable = shipped if isinstance(shipped, Rows) else Rows()
@@ -148,7 +154,7 @@ def serialize_entries(entries: Mapping[str, Entry], shipped: Mapping[str, Entry]
 
 
 def _serialize(entry: Entry) -> str:
-    """A CSV line, or JSON if CSV would lose something, after the source and a tab."""
+    """Serialise an entry as its source, a tab and a CSV line, or with JSON instead if CSV would lose something."""
     person = entry.person
     aliases = entry.aliases if entry.aliases[0].needs else entry.aliases[1:]
     alias_cell = "; ".join(map(notation.format_alias, aliases))
@@ -179,7 +185,7 @@ def _to_outline(entry: Entry) -> Outline:
 
 
 def _other_names(alias_cell: str, name: str) -> list[str]:
-    """The aliases without their conditions, except the canonical name."""
+    """Return the aliases in a cell without their conditions, leaving out the canonical name."""
     aliases = [part.partition("{")[0].strip() for part in alias_cell.split(";")]
     return [alias for alias in aliases if alias and alias != name]
 

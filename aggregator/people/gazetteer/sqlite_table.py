@@ -32,12 +32,12 @@ class ReadOnlyDatabase:
         self._connection.execute(f"PRAGMA cache_size = -{PAGE_CACHE_KIB}")
 
     def fetch_one(self, sql: str, *parameters: str) -> Any:
-        """The first row of the result, or None."""
+        """Run a query, and return its first row, or None if there is none."""
         with self._lock:
             return self._connection.execute(sql, parameters).fetchone()
 
     def fetch_all(self, sql: str) -> Iterator[Any]:
-        """The rows of the result. No other query runs until they are consumed."""
+        """Run a query, and yield its rows. No other query runs until they are consumed."""
         with self._lock:
             yield from self._connection.execute(sql)
 
@@ -52,7 +52,7 @@ class SqliteTable[Value](Mapping[str, Value]):
         self._loaded: dict[str, Value] | None = None
 
     def to_dict(self) -> dict[str, Value]:
-        """The whole table, read once."""
+        """Return the whole table as a dict. It is read only once."""
         if self._loaded is None:
             rows = self._database.fetch_all(f"SELECT key, value FROM {self._name} ORDER BY rowid")
             self._loaded = {key: key if value is None else self._decode(value) for key, value in rows}
@@ -94,5 +94,5 @@ class SqliteTable[Value](Mapping[str, Value]):
 
 
 def in_memory[Value](table: Mapping[str, Value]) -> Mapping[str, Value]:
-    """The table as a dictionary, for callers that look up every word of a text."""
+    """Return the table loaded into memory, for callers that look up every word of a text."""
     return table.to_dict() if isinstance(table, SqliteTable) else table

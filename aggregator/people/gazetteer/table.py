@@ -21,12 +21,12 @@ SHIPPED_MARRIAGES = Provenance("wikidata", "2026-01")
 
 
 def read_people(*paths: Path) -> Iterator[Entry]:
-    """Raises BadGazetteer at the first row that cannot be read."""
+    """Yield the people in these CSV files. Raises BadGazetteer at the first row that cannot be read."""
     return (parse_person_line(line, source) for source, line in read_person_lines(paths))
 
 
 def read_person_lines(paths: Iterable[Path]) -> Iterator[tuple[str, str]]:
-    """The source and CSV line of each person, with the aliases from `PRESS_FILE` merged in.
+    """Yield the source and CSV line of each person, with the aliases from `PRESS_FILE` merged in.
 
     If the person has a row in `WIKIDATA_FILE`, it follows after a tab.
     """
@@ -55,7 +55,7 @@ def read_person_lines(paths: Iterable[Path]) -> Iterator[tuple[str, str]]:
 
 
 def parse_person_line(line: str, source: str) -> Entry:
-    """The person in a line from `read_person_lines`. Raises BadGazetteer.
+    """Parse a line from `read_person_lines` into a person's entry. Raises BadGazetteer.
 
     Wikidata's birth year and links only confirm or date those of the list, so the name tables don't depend on them.
     """
@@ -76,7 +76,10 @@ def parse_person_line(line: str, source: str) -> Entry:
 
 
 def _merge_alias_cells(aliases: str, extra_aliases: str) -> str:
-    """An alias that is in both cells gets the conditions of both, unless it has none in the first."""
+    """Merge two cells of aliases into one.
+
+    An alias that is in both cells gets the conditions of both, unless it has none in the first.
+    """
     conditions_by_name = dict(map(_split_conditions, split_cell(aliases)))
     for alias in split_cell(extra_aliases):
         name, conditions = _split_conditions(alias)
@@ -94,7 +97,7 @@ def _split_conditions(alias: str) -> tuple[str, str]:
 
 
 def parse_entry(cells: Sequence[str], source: str) -> Entry:
-    """The person in a row of `COLUMNS`. Raises BadGazetteer."""
+    """Parse a row of `COLUMNS` into a person's entry. Raises BadGazetteer."""
     slug, name, aliases, occupations, born, qid, fame, links = cells
     return Entry.of(
         slug,
@@ -110,37 +113,40 @@ def parse_entry(cells: Sequence[str], source: str) -> Entry:
 
 
 def read_couples(path: Path) -> Iterator[Couple]:
-    """Names that refer to several people."""
+    """Yield the couples in a CSV file. A couple is a name that refers to several people."""
     for source, (name, people) in read_rows(path, ("name", "people")):
         yield Couple(name, split_cell(people), source)
 
 
 def read_merged_ids(path: Path) -> dict[str, str]:
-    """The current id for each id of an earlier release. The file is optional."""
+    """Return the current id for each id of an earlier release, or an empty dict if the file does not exist."""
     if not path.exists():
         return {}
     return {old_id: slug for _, (old_id, slug) in read_rows(path, ("old_id", "id"))}
 
 
 def read_groups(path: Path) -> Iterator[Group]:
-    """Bands, casts and families. Raises BadGazetteer at the first row that cannot be read."""
+    """Yield the bands, casts and families in a CSV file. Raises BadGazetteer at the first row that cannot be read."""
     for source, (slug, name, alias_cell, kind, members) in read_rows(path, GROUP_COLUMNS):
         aliases = tuple(parse_alias(text, source) for text in split_cell(alias_cell))
         yield Group.of(slug, name, aliases, kind, split_cell(members), source)
 
 
 def read_phrases(path: Path) -> tuple[str, ...]:
-    """Names of works, places and characters that contain a person's name but do not refer to the person."""
+    """Read the names of works, places and characters that contain a person's name but do not refer to the person."""
     return tuple(name for _, (name, _) in read_rows(path, ("name", "kind")))
 
 
 def read_rows(path: Path, columns: tuple[str, ...]) -> Iterator[tuple[str, list[str]]]:
-    """The source and cells of each row. Raises BadGazetteer."""
+    """Yield the source (file name and line number) and the cells of each row of a CSV file. Raises BadGazetteer."""
     return ((source, parse_csv_line(line)) for source, line in read_lines(path, columns))
 
 
 def read_lines(path: Path, columns: tuple[str, ...]) -> Iterator[tuple[str, str]]:
-    """The source and text of each row. Raises BadGazetteer if the header or the number of cells is wrong."""
+    """Yield the source (file name and line number) and the text of each row of a CSV file.
+
+    Raises BadGazetteer if the header or the number of cells is wrong.
+    """
     with path.open(encoding="utf-8") as file:
         header = parse_csv_line(next(file, "").rstrip("\n"))
         if tuple(header) != columns:
@@ -158,19 +164,22 @@ def read_lines(path: Path, columns: tuple[str, ...]) -> Iterator[tuple[str, str]
 
 
 def parse_csv_line(line: str) -> list[str]:
-    """The cells of a line. Most lines have no quotes, and splitting those is faster than the csv module."""
+    """Split a CSV line into its cells.
+
+    Most lines have no quotes, and splitting those at commas is faster than the csv module.
+    """
     return next(csv.reader([line]), []) if '"' in line else line.split(",")
 
 
 def format_csv_line(row: Iterable[object]) -> str:
-    """A CSV line without a line terminator."""
+    """Format a row as a CSV line without a line terminator."""
     buffer = io.StringIO()
     csv.writer(buffer, lineterminator="").writerow(row)
     return buffer.getvalue()
 
 
 def split_cell(text: str) -> tuple[str, ...]:
-    """The values in a cell, which are separated by semicolons."""
+    """Split a cell into its values, which are separated by semicolons."""
     if not text:
         return ()
     return tuple(part for part in map(str.strip, text.split(";")) if part)

@@ -15,7 +15,10 @@ VERSION_DIGITS = 12  # hexadecimal digits of a SHA-256 hash
 
 
 def version(gazetteer: Gazetteer) -> str:
-    """A hash of the people, names, links and groups. It is cached, because it takes a second to compute."""
+    """Return a hash of the gazetteer's people, names, links and groups.
+
+    It is cached, because it takes a second to compute.
+    """
     if cached := _read_sidecar(gazetteer, ".version"):
         return cached
     digest = _hash(gazetteer)
@@ -24,7 +27,7 @@ def version(gazetteer: Gazetteer) -> str:
 
 
 def has_passed_check(gazetteer: Gazetteer, year: int) -> bool:
-    """Whether the same files passed `people check` in this year."""
+    """Return whether the gazetteer's files, as they are now, passed `people check` in this year."""
     return _read_sidecar(gazetteer, ".checked") == str(year)
 
 
@@ -34,7 +37,7 @@ def record_passed_check(gazetteer: Gazetteer, year: int) -> None:
 
 
 def _read_sidecar(gazetteer: Gazetteer, suffix: str) -> str:
-    """The line in a small file beside the gazetteer's cache file. Empty if it is missing or incomplete."""
+    """Return the line in a small file beside the gazetteer's cache file, or "" if it is missing or incomplete."""
     if path := gazetteer.derived.cache_file:
         with suppress(OSError, ValueError):
             text = path.with_suffix(suffix).read_text(encoding="utf-8")
@@ -76,7 +79,7 @@ def _entry_content(slug: str, entry: Entry) -> tuple[object, object]:
 
 
 def describe_version(gazetteer: Gazetteer) -> str:
-    """The size and version of the gazetteer, for display."""
+    """Return a line with the size and version of the gazetteer, for display."""
     return f"{len(gazetteer.entries)} people, {len(gazetteer.groups)} groups, version {version(gazetteer)}"
 
 

@@ -27,7 +27,7 @@ class Matcher:
     """
 
     def __init__(self, names: Collection[str] = (), forms: Mapping[str, str] | None = None) -> None:
-        """Names that differ only in case, accents or punctuation are treated as one.
+        """Build a matcher for these names. Names that differ only in case, accents or punctuation are treated as one.
 
         forms: the result of `map_variants(names)`, if the caller already has it.
         """

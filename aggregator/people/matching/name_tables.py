@@ -88,7 +88,7 @@ def preload_tables(gazetteer: Gazetteer) -> None:
 
 
 def is_rare(name: str) -> bool:
-    """Whether a first name is neither a common name nor an ordinary word."""
+    """Return whether a first name is longer than three letters, and neither a common name nor an ordinary word."""
     return len(name) > 3 and name not in _NOT_RARE
 
 
@@ -150,7 +150,10 @@ def _encode_unique_lines(names: Iterable[str]) -> bytes:
 
 
 def _index_aliases(alias_counts: Iterable[tuple[str, int]], alias_keys: Iterator[str]) -> dict[str, PersonIds]:
-    """alias_counts: each id with its number of aliases. alias_keys: the keys of those aliases, in the same order."""
+    """Return the ids of the people who have each alias, leaving out an alias that only spells its owner's id.
+
+    alias_counts: each id with its number of aliases. alias_keys: the keys of those aliases, in the same order.
+    """
     ids_by_alias: dict[str, PersonIds] = {}
     for person_id, count in alias_counts:
         for alias in islice(alias_keys, count):

@@ -66,7 +66,7 @@ def _family_names(person: Outline) -> set[str]:
 def _pick_best_known[Name: (str, tuple[str, str])](
     named_pairs: Iterable[tuple[Name, Pair]],
 ) -> Iterator[tuple[Name, PersonIds]]:
-    """For each name, yield the pair whose less famous member is the most famous."""
+    """Yield each name with the ids of its best-known pair, the one whose less famous member is the most famous."""
     best: dict[Name, tuple[int, PersonIds]] = {}
     for name, pair in named_pairs:
         fame = min(person.fame for person in pair)

@@ -15,7 +15,7 @@ _CONTRACTION = re.compile(r"\w['’‘ʼ`´](?:d|ll|m|re|s|t|ve)$", re.IGNORECAS
 
 
 def is_lookalike(text: Folded, hit: NameHit, person_ids: Collection[str], gazetteer: Gazetteer) -> bool:
-    """Whether the printed words only look like a name of these people.
+    """Return whether the words in the text only look like a name of these people, once punctuation is removed.
 
     "I'd" is not I.D, "Zelda's" is not Zelda S, and "A Day" is not A-Day, unless that is a well-known name.
     """
@@ -38,7 +38,7 @@ def is_lookalike(text: Folded, hit: NameHit, person_ids: Collection[str], gazett
 
 
 def _lacks_ampersand(printed: str, entry: Entry) -> bool:
-    """Whether the words only fold to the name of a project's band: "Finch Marlow" is not Finch & Marlow."""
+    """Return whether the words lack the "&" in the name of a project's band: "Finch Marlow" is not Finch & Marlow."""
     if not entry.is_own_band or len(printed.split()) != len(key(printed).split()):
         return False
     spellings = [alias.text for alias in entry.aliases if key(alias.text) == key(printed)]
@@ -46,7 +46,7 @@ def _lacks_ampersand(printed: str, entry: Entry) -> bool:
 
 
 def _is_plain_english(printed: str) -> bool:
-    """Whether it is one ordinary word, or several that begin with a word such as "a"."""
+    """Return whether the text is one ordinary word, or several that begin with a word such as "a"."""
     first, *others = printed.lower().split()
     if not others:
         return first.isalpha() and is_dictionary_word(first)

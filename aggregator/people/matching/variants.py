@@ -22,7 +22,7 @@ _DELETE_APOSTROPHES_AND_HYPHENS = str.maketrans("", "", "'’-")
 
 
 def has_variants(name: str) -> bool:
-    """A quick check whether the name may have spellings besides its lookup key."""
+    """Check quickly whether the name may have spellings besides its lookup key."""
     if name.isalpha():
         return name[1:2].isupper()  # "JLo"
     return _VARIABLE_PART.search(name) is not None

@@ -78,7 +78,7 @@ def _mask_names(title: str, mentions: Iterable[Mention]) -> str:
 
 
 def _describes_somebody(headline: str) -> bool:
-    """Whether the headline has a noun for a person whom it doesn't name: "NAME's sister", "soap star"."""
+    """Return whether the headline has a noun for a person whom it doesn't name, like "NAME's sister" or "soap star"."""
     literal_text = _pattern("nobody in particular").sub("", headline)
     return any(map(_is_person_noun, _WORD_WITHOUT_NAME.findall(literal_text)))
 

@@ -65,7 +65,10 @@ def _judge_headline_alone(story: StoryState, title: StoryPassage, hit: NameHit, 
 
 
 def _is_beside_music_word(title: StoryPassage, hit: NameHit) -> bool:
-    """Whether the words stand as in "Former Open Water Drummer Dies" or "New Music From Open Water"."""
+    """Return whether a word about music stands beside the name in a headline.
+
+    Examples are "Former Open Water Drummer Dies" and "New Music From Open Water".
+    """
     previous_start, _ = title.word_before(hit.start)
     neighbours = title.adjacent_word_before(previous_start), title.name_after(hit.end).name
     music_words = title.rules.TOPICS["music"] - title.rules.GENERIC_TOPIC_WORDS
@@ -73,7 +76,10 @@ def _is_beside_music_word(title: StoryPassage, hit: NameHit) -> bool:
 
 
 def _capitalises_every_word(passage: StoryPassage) -> bool:
-    """Whether ordinary words would have capitals too. "Al Fenn quits Open Water" only has the style of title case."""
+    """Return whether the passage capitalises ordinary words too, so that capitals don't show a name.
+
+    This is false for "Al Fenn quits Open Water", whose style only counts as title case.
+    """
     if passage.style != "title":
         return passage.style == "caps"
     small_words = _SMALL_WORD.findall(passage.text.original[:MAX_HEADLINE_CHARS])
@@ -81,7 +87,7 @@ def _capitalises_every_word(passage: StoryPassage) -> bool:
 
 
 def _is_name_by_itself(passage: StoryPassage, hit: NameHit) -> bool:
-    """Whether running text has the words with capitals, and not as part of a longer name."""
+    """Return whether running text has the words with capitals, and not as part of a longer name."""
     if passage.style == "lower" or not is_capitalised_person_or_band(passage, hit):
         return False
     if _REST_OF_TITLE.match(passage.original_after(hit.end, len(" of the X"))):
@@ -90,7 +96,7 @@ def _is_name_by_itself(passage: StoryPassage, hit: NameHit) -> bool:
 
 
 def _follows_start_of_name(passage: StoryPassage, hit: NameHit) -> bool:
-    """Whether the word before has a capital that only a longer name explains: "the Skerry Open Water"."""
+    """Return whether the word before has a capital that only a longer name explains, as in "the Skerry Open Water"."""
     word = passage.adjacent_word_before(hit.start)
     start, _ = passage.word_before(hit.start)
     if not word.isalpha() or not passage.is_capital(start) or not passage.is_capital(hit.start):
@@ -110,13 +116,16 @@ def _find_continuation(passage: StoryPassage, hit: NameHit) -> str | None:
 
 
 def _begins_headline(title: StoryPassage, hit: NameHit) -> bool:
-    """Whether the hit is at the start, or after a label such as "Exclusive:"."""
+    """Return whether the hit is at the start of the headline, or after a label such as "Exclusive:"."""
     start, end = title.word_before(hit.start)
     return start == end or ":" in title.gap(end, hit.start)
 
 
 def _may_be_whole_phrase(title: StoryPassage, hit: NameHit) -> bool:
-    """Whether the words stand by themselves, unlike "A Big Night", "Skerry Open Water" or "Open Water Swimming"."""
+    """Return whether the words may stand by themselves in the headline, and not inside a longer phrase.
+
+    They do not in "A Big Night", "Skerry Open Water" or "Open Water Swimming".
+    """
     rules = title.rules
     previous_word = title.adjacent_word_before(hit.start)
     may_be_verb = previous_word.endswith("s")  # the dictionary lacks "unfollows"

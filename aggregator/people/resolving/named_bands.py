@@ -57,7 +57,10 @@ def tag_people_in_band_name(
 
 
 def _only_introduces_member(story: StoryState, title: StoryPassage, band: NameHit, members: Set[str]) -> bool:
-    """Whether a headline is one member's news: "Fenn & Reed singer Al Fenn dies", "Al Fenn of Fenn & Reed weds"."""
+    """Return whether a headline names the band only to introduce one member, whose news it is.
+
+    Examples are "Fenn & Reed singer Al Fenn dies" and "Al Fenn of Fenn & Reed weds".
+    """
     for mention, start in story.mentions_with_starts():
         if mention.field != "title" or mention.person not in members:
             continue
@@ -73,9 +76,9 @@ def _only_introduces_member(story: StoryState, title: StoryPassage, band: NameHi
 def is_pair_of_strangers(
     story: StoryState, hit: NameHit, band_id: str, gazetteer: Gazetteer, meanings: Meanings
 ) -> bool:
-    """Whether the text shows that "Fenn and Reed" in the headline are two other people, and not the duo Fenn & Reed.
+    """Return whether "Fenn and Reed" in a headline are two other people, and not a duo such as Fenn & Reed.
 
-    It does if it has both words only in longer names, and neither names a member nor speaks of music.
+    They are if the text has both words only in longer names, and neither names a member nor speaks of music.
     """
     words = _split_respelled_pair(hit, gazetteer.entries[band_id])
     member_names = [key(gazetteer.person(member).name) for member in gazetteer.members(band_id)]
@@ -105,7 +108,7 @@ def _is_only_in_longer_names(body: StoryPassage, word: str, meanings: Meanings) 
 
 
 def _has_name_among(member: Entry, names: Set[str]) -> bool:
-    """Whether one of the folded names is the member's first name, surname or alias."""
+    """Return whether one of the folded names is the member's first name, surname or alias."""
     own_names = [given_name(member.person.name), surname(member.person.name)]
     own_names += [key(alias.text) for alias in member.aliases]
     return not names.isdisjoint(own_names)

@@ -71,7 +71,7 @@ class StoryPassage:
         return (word_start, word_end) if word_end > word_start else (end, end)
 
     def name_before(self, start: int) -> NameHit:
-        """Like `word_before`, but a hyphenated pair ("Mary-Kate") counts as one word."""
+        """Return the word before the offset as a `NameHit`. A hyphenated pair ("Mary-Kate") counts as one word."""
         name_start, name_end = self.word_before(start)
         prev_start, prev_end = self.word_before(name_start)
         if self.gap(prev_end, name_start) == "-":
@@ -79,7 +79,7 @@ class StoryPassage:
         return NameHit(name_start, name_end, self.text.words[name_start:name_end])
 
     def name_after(self, end: int) -> NameHit:
-        """Like `word_after`, but a hyphenated pair counts as one word."""
+        """Return the word after the offset as a `NameHit`. A hyphenated pair counts as one word."""
         name_start, name_end = self.word_after(end)
         next_start, next_end = self.word_after(name_end)
         if self.gap(name_end, next_start) == "-":
@@ -96,12 +96,12 @@ class StoryPassage:
         return self.text.between(start, end)
 
     def starts_sentence(self, start: int) -> bool:
-        """Whether the word at the offset would be capitalised even if it were not a name."""
+        """Return whether the word at the offset starts a sentence, and so has a capital even if it is not a name."""
         prev_start, prev_end = self.word_before(start)
         return prev_start == prev_end or bool(_PUNCTUATION_BEFORE_CAPITAL.search(self.gap(prev_end, start)))
 
     def is_heading(self, start: int) -> bool:
-        """Whether the offset is in a heading or list item of the body: a short line without a full stop."""
+        """Return whether the offset is in a heading or list item of the body, a short line without a full stop."""
         original = self.text.original
         offset, _ = self.text.span(start, start + 1)
         line_start = original.rfind("\n", max(0, offset - MAX_HEADING_CHARS), offset) + 1
@@ -111,7 +111,7 @@ class StoryPassage:
         return self.field == "body" and is_short and not line.rstrip().endswith(_SENTENCE_END_MARKS)
 
     def is_name(self, hit: NameHit) -> bool:
-        """Whether the hit is not empty and starts with a capital."""
+        """Return whether the hit is not empty and starts with a capital or a digit."""
         return hit.start < hit.end and self.is_capital(hit.start)
 
     def hit_from_original(self, start: int, end: int) -> NameHit:
@@ -120,7 +120,7 @@ class StoryPassage:
         return NameHit(folded_start, folded_end, " ".join(self.text.words[folded_start:folded_end].split()))
 
     def is_capital(self, start: int) -> bool:
-        """Whether the word at the offset starts with a capital letter or a digit. False at the end of the text."""
+        """Return whether the word at the offset starts with a capital or a digit (False at the end of the text)."""
         char = self.text.original_char(start)
         return char.isupper() or char.isdigit()
 

@@ -60,9 +60,10 @@ def _may_be_short_form(passage: StoryPassage, hit: NameHit, kind_by_id: dict[str
 
 
 def _is_plain_word(passage: StoryPassage, hit: NameHit, entry: Entry, kind: str) -> bool:
-    """Whether a word of a band's name of ordinary words is too little: "Fair Will Open" is not about Open Water.
+    """Return whether one word of a band's name of ordinary words is too little to stand for the band.
 
-    Only the last word stands for such a band ("the Sparrows"), and not in the middle of a headline in title case.
+    "Fair Will Open" is not about Open Water. Only the last word stands for such a band ("the Sparrows"), and not in
+    the middle of a headline in title case.
     """
     if IN_CAPITALS not in entry.aliases[0].needs or kind == "nickname":
         return False
@@ -105,7 +106,7 @@ def _resolve_short_name(
 
 
 def _shares_strangers_surname(story: StoryState, passage: StoryPassage, hit: NameHit) -> bool:
-    """Whether "and" joins a first name to an unknown full name: "the architects John and Donald Marsh"."""
+    """Return whether "and" joins a first name to an unknown full name, as in "the architects John and Donald Marsh"."""
     next_start, next_end = passage.word_after(hit.end)
     if passage.style != "sentence" or passage.text.words[next_start:next_end] not in passage.rules.AND:
         return False
@@ -135,7 +136,7 @@ def check_short_name(passage: StoryPassage, hit: NameHit, kind: str, meanings: M
 
 
 def _is_hyphenated_to_unknown_name(passage: StoryPassage, hit: NameHit, meanings: Meanings) -> bool:
-    """Whether a hyphen joins the hit to a name that no one in the gazetteer has, as in "Quill-Sambelu"."""
+    """Return whether a hyphen joins the hit to a name that no one in the gazetteer has, as in "Quill-Sambelu"."""
     word = word_after_hyphen(passage, hit) if passage.style == "sentence" else ""
     return bool(word) and word not in meanings.surnames and word not in meanings.first_names
 

@@ -15,10 +15,10 @@ _VOCABULARY = load_vocabulary()
 
 
 def is_used_as_stage_name(story: StoryState, name: str) -> bool:
-    """Whether an English story treats the word as a person's whole name somewhere, and as something else nowhere.
+    """Return whether an English story uses the word as a person's whole name somewhere, and never as anything else.
 
-    Headlines about a star's private life have no word about their work. A university or a colour of the same name is
-    not the subject of a verb for people, is not "he" or "she", and is not listed with celebrities.
+    Headlines about a star's private life have no word about their work. A university or a colour of the same name
+    is not the subject of a verb for people, is not "he" or "she", and is not listed with celebrities.
     """
     if story.rules.LANGUAGE != "en" or story.is_off_topic:
         return False
@@ -31,19 +31,26 @@ def is_used_as_stage_name(story: StoryState, name: str) -> bool:
 
 
 def _is_main_subject(story: StoryState, name: str) -> bool:
-    """Whether the word is in a headline without a body, or opens both, in what looks like celebrity news."""
+    """Return whether the word is the main subject of what looks like celebrity news.
+
+    It is if the story is a headline without a body, or if the word opens both the headline and the body.
+    """
     opens_story = all(passage.text.words.lstrip().startswith(f"{name} ") for passage in story.passages)
     is_showbiz = story.passages[0].style == "title" or story.identified_ids or story.rules.SHOWBIZ_WORDS & story.words
     return (story.is_headline or opens_story) and bool(is_showbiz)
 
 
 def _has_other_use(story: StoryState, passage: StoryPassage, hit: NameHit) -> bool:
-    """Whether the word is in lower case or part of a longer name: "marble", "Marble Quarrymoor"."""
+    """Return whether the word is in lower case or part of a longer name, as in "marble" or "Marble Quarrymoor"."""
     return not passage.is_capital(hit.start) or not story.is_standalone(passage, hit)
 
 
 def _is_personal_subject(passage: StoryPassage, hit: NameHit) -> bool:
-    """Whether a verb for people follows, or the word starts a headline as an owner, or a clause with a pronoun."""
+    """Return whether the word is used as a subject in a way that suggests a person.
+
+    It is if a verb for people follows, if it starts a headline as a possessive, or if it starts a clause that has a
+    personal pronoun.
+    """
     next_word, gap = _next_word(passage, hit)
     if gap == " " and next_word in passage.rules.PERSON_VERBS:
         return True

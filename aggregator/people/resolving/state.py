@@ -192,7 +192,7 @@ class StoryState:
         return not _GRAVE_HAPPENINGS.isdisjoint(self.happenings)
 
     def is_mention(self, passage: StoryPassage, word: NameHit) -> bool:
-        """Whether the word begins or ends a mention."""
+        """Return whether the word begins or ends a mention."""
         return any((passage.field, offset) in self._ids_by_boundary for offset in (word.start, word.end))
 
     def people_at(self, passage: StoryPassage, word: NameHit) -> frozenset[str]:
@@ -204,7 +204,7 @@ class StoryState:
         return frozenset(self._ids_by_boundary.get((passage.field, end), ()))
 
     def contains(self, name: str) -> bool:
-        """Whether the folded name occurs in the title or the body."""
+        """Return whether the folded name occurs in the title or the body."""
         if not self.words.issuperset(name.split()):  # much faster than searching a long text
             return False
         return any(f" {name} " in passage.text.words for passage in self.passages)
@@ -227,7 +227,7 @@ class StoryState:
         return starts[index - 1] if index else -1
 
     def belongs_to_stranger(self, passage: StoryPassage, hit: NameHit, people: Collection[str]) -> bool:
-        """Whether a common surname refers to someone outside the gazetteer who was named more recently than *people*.
+        """Return whether a common surname means someone outside the gazetteer who was named later than *people*.
 
         It never does if one of them has an anchor in the title, or several anchors.
         """
@@ -264,7 +264,7 @@ class StoryState:
         return self._ids_by_boundary.get((passage.field, next_start), set())
 
     def is_available(self, passage: StoryPassage, hit: NameHit) -> bool:
-        """Whether no other name has claimed the hit's words, and they are not in a teaser, caption or other aside."""
+        """Return whether no other name has claimed the hit's words, and they are not in an aside like a caption."""
         is_unclaimed = self.claimed_offsets[passage.field].isdisjoint(range(hit.start, hit.end))
         return is_unclaimed and passage.aside_at(hit.start) is None
 
@@ -279,7 +279,7 @@ class StoryState:
         return offsets
 
     def is_standalone(self, passage: StoryPassage, hit: NameHit) -> bool:
-        """Whether no adjacent title, first name or capitalised word makes the hit part of someone else's name."""
+        """Return whether no adjacent title, first name or capitalised word makes the hit part of another name."""
         prev_start, prev_end = passage.word_before(hit.start)
         prev_word = passage.text.words[prev_start:prev_end]
         starts_name = prev_word in self.rules.FIRST_NAMES or (prev_word in self.rules.TITLES and prev_word != "the")

@@ -128,7 +128,10 @@ def _fold_without(text: str, dropped_offsets: set[int]) -> Folded:
 
 
 def _fold_non_ascii_run(run: re.Match[str]) -> str:
-    """Where a non-Latin letter touches an ASCII word, it becomes a space so that the word ends there."""
+    """Fold a matched run of non-ASCII characters to lower case without accents.
+
+    Where a non-Latin letter touches an ASCII word, it becomes a space so that the word ends there.
+    """
     chars, text = run[0], run.string
     folded = _fold_one_char(chars) if len(chars) == 1 else _fold_chars(chars)
     if folded.isascii():
@@ -181,5 +184,5 @@ def single_spaced(words: str) -> str:
 
 
 def is_plain(name: str) -> bool:
-    """Whether a name has only ASCII letters and spaces, so that lowercasing is enough to fold it."""
+    """Return whether a name has only ASCII letters and spaces, so that lowercasing is enough to fold it."""
     return name.isascii() and name.replace(" ", "").isalpha()

@@ -117,9 +117,10 @@ def _parse_rule(lists: WordLists, name: str, english_value: object) -> object:
 
 
 def _frequent_words(rules: Rules) -> frozenset[str]:
-    """The words by which a language is recognised.
+    """Return the frequent words by which a language is recognised.
 
-    English lists that fill its gaps don't count, because their words would then no longer show that a text is English.
+    English lists that fill its gaps don't count, because their words would then no longer show that a text is
+    English.
     """
     topic_words = frozenset[str]().union(*rules.TOPICS.values())
     if rules.LANGUAGE == "en":
@@ -137,15 +138,19 @@ _ONLY_ENGLISH = frozenset(word for word in _FREQUENT_WORDS["en"] if _LANGUAGE_CO
 
 
 def rules_of(language: str | None) -> Rules:
-    """The rules for a language tag such as "en" or "pt-BR". The English ones if it is missing or not supported."""
+    """Return the tagging rules for a language tag such as "en" or "pt-BR".
+
+    The English rules are returned if the tag is missing or not supported.
+    """
     return LANGUAGES.get((language or "").lower()[:2], english)
 
 
 def guess_language(text: str, name_languages: Iterable[str] = ()) -> str:
-    """The code of the supported language that fits the start of a text best. English is the default.
+    """Return the code of the supported language that fits the start of a text best. English is the default.
 
-    A word that several languages share counts less for each of them. name_languages: a code for each name in the text
-    that only the press of that language uses. It is consumed only if the text is not English.
+    A word that several languages share counts less for each of them.
+    name_languages: a code for each name in the text that only the press of that language uses. It is consumed only
+    if the text is not English.
     """
     sample = text[:SAMPLE_CHARS]
     words = set(fold(sample).words.split()) - _FRAGMENTS
@@ -180,7 +185,7 @@ def _count_spelling_hints(words: list[str], lists: WordLists) -> int:
 
 
 def detect_language(text: str) -> str | None:
-    """Like `guess_language`, but None unless the text has enough function words of that language.
+    """Return the language code that `guess_language` gives, or None if the text has too few of its function words.
 
     Use it where a wrong answer is worse than none, since the text may be in a language that is not supported.
     """
@@ -191,12 +196,12 @@ def detect_language(text: str) -> str | None:
 
 
 def is_frequent_word(word: str, rules: Rules) -> bool:
-    """Whether a folded word is frequent in the language, and so unlikely to be part of a name."""
+    """Return whether a folded word is frequent in the language, and so unlikely to be part of a name."""
     return word in _FREQUENT_WORDS.get(rules.LANGUAGE, ())
 
 
 def is_foreign_word(word: str, rules: Rules) -> bool:
-    """Whether a folded word is an ordinary word or a place in the language. Always False for English.
+    """Return whether a folded word is an ordinary word or a place in the language. It is always False for English.
 
     For English use `Vocabulary.is_ordinary`, which knows inflections.
     """

@@ -33,16 +33,16 @@ class Vocabulary:
     non_person_names: frozenset[str]
 
     def is_given(self, word: str) -> bool:
-        """Whether the word is a first name and rarely anything else."""
+        """Return whether the word is a first name and rarely anything else."""
         is_word = word in self.ordinary or word in english.COMMON_WORDS
         return word in self.given and len(word) >= MIN_GIVEN_NAME_CHARS and not is_word
 
     def may_be_given(self, word: str) -> bool:
-        """Whether the word can be a first name, even if it has other meanings ("Grace", "Paris")."""
+        """Return whether the word can be a first name, even if it has other meanings ("Grace", "Paris")."""
         return (word in self.given or word in self.gazetteer_first_names) and word not in english.FUNCTION_WORDS
 
     def is_ordinary(self, word: str) -> bool:
-        """Whether the word, or its base form, is rarely part of a name."""
+        """Return whether the word, or its base form, is an ordinary word that is rarely part of a name."""
         if word in self.ordinary or word in english.FUNCTION_WORDS:
             return True
         if not word.endswith(_INFLECTION_LAST_LETTERS):
@@ -63,7 +63,10 @@ def _possible_base_forms(word: str) -> list[str]:
 
 
 def is_dictionary_word(word: str) -> bool:
-    """Whether a folded word is in an English dictionary. Unlike `Vocabulary.is_ordinary`, it covers rare words."""
+    """Return whether a folded word is in an English dictionary.
+
+    Unlike `Vocabulary.is_ordinary`, this covers rare words.
+    """
     return word in load_dictionary()
 
 
@@ -79,7 +82,10 @@ def load_vocabulary(gazetteer_first_names: Container[str] = frozenset()) -> Voca
 
 @cache
 def _read_words(file_name: str) -> frozenset[str]:
-    """The files hold words that are already folded, since folding 9,000 of them would slow every start."""
+    """Return the set of words in a data file.
+
+    The files hold words that are already folded, since folding 9,000 of them would slow every start.
+    """
     return frozenset(word for line in read_list(DATA / file_name) for word in line.split())
 
 

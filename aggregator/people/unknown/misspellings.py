@@ -12,7 +12,7 @@ MIN_NAME_CHARS = 9  # in a shorter name, one letter often makes a different name
 
 
 def differs_by_one_edit(text: str, other: str) -> bool:
-    """Whether the texts differ by one inserted, deleted or replaced letter, or by two swapped ones."""
+    """Return whether the texts differ by one inserted, deleted or replaced letter, or by two swapped ones."""
     return OSA.distance(text, other, score_cutoff=1) == 1
 
 
@@ -27,7 +27,7 @@ class MisspellingFinder:
                 self._people_by_word[word].append((name, slug))
 
     def find_person(self, name: str, story: StoryState) -> str | None:
-        """The id of the only person whose name is one edit away from this folded name, or None.
+        """Return the id of the only person whose name is one edit away from this folded name, or None.
 
         A person whom the story also names correctly always matches. Any other well-known person matches only in an
         entertainment story, and only if the misspelt word is not a name itself.

@@ -25,7 +25,7 @@ class SimilarNames:
         self._names = [name for name in gazetteer.ids_by_name if " " in name]
 
     def guess(self, name: str) -> Guess | None:
-        """The known person that the name probably refers to, or None."""
+        """Return a guess at the known person that the name probably refers to, or None."""
         query = key(name[:MAX_NAME_CHARS])
         similar = process.extract(
             query, self._names, scorer=fuzz.ratio, limit=MAX_CANDIDATES, score_cutoff=MIN_SIMILARITY
@@ -38,7 +38,11 @@ class SimilarNames:
         return next(self._guess_from_name_parts(given_name(query), surname(query)), None)
 
     def _guess_from_name_parts(self, first_name: str, last_name: str) -> Iterator[Guess]:
-        """People with a longer or shorter form of the first name, then those whose relative has the surname."""
+        """Yield guesses at known people who share the surname or the first name.
+
+        People with the surname and a longer or shorter form of the first name come first. Then come those with the
+        first name and a relative who has the surname.
+        """
         if not first_name or not last_name:
             return
         for slug in self._find_people(surname, last_name):
@@ -51,13 +55,19 @@ class SimilarNames:
                 yield Guess(slug, "the surname of a relative")
 
     def _find_people(self, get_part: Callable[[str], str], part: str) -> list[str]:
-        """A scan is faster than splitting all names, because only a few guesses follow each change of the gazetteer."""
+        """Return the ids of the people whose main name has this first name or surname, as `get_part` extracts it.
+
+        A scan is faster than splitting all names, because only a few guesses follow each change of the gazetteer.
+        """
         slugs = (slug for name in self._names if part in name for slug in self._gazetteer.ids_by_name[name])
         return [slug for slug in slugs if get_part(self._gazetteer.outlines[slug].names[0]) == part]
 
 
 def _all_words_are_similar(name: str, other: str) -> bool:
-    """Compared by word, so that a long surname does not make "ida umber" a misspelling of "linda umber"."""
+    """Return whether each word of a name is similar to the word at the same position in the other.
+
+    They are compared by word, so that a long surname does not make "ida umber" a misspelling of "linda umber".
+    """
     words, other_words = name.split(), other.split()
     return len(words) == len(other_words) and all(
         fuzz.ratio(word, other_word) >= MIN_SIMILARITY for word, other_word in zip(words, other_words, strict=True)

@@ -50,7 +50,7 @@ class SyncReport:
         return [person.id for person in self.people if person.outcome == "unidentified"]
 
     def describe(self) -> str:
-        """The counts in one line."""
+        """Return the counts of the sync in one line."""
         outcomes = [person.outcome for person in self.people]
         counts = {
             "changed": outcomes.count("changed"),
@@ -108,7 +108,10 @@ def sync_people(
 
 
 def _can_sync(gazetteer: Gazetteer, slug: str, today: date) -> bool:
-    """A search needs a year or a relative to compare, and never sends the name of a minor or a private person."""
+    """Return whether this person can be looked up on Wikidata, by a known item or by searching for the name.
+
+    A search needs a year or a relative to compare, and never sends the name of a minor or a private person.
+    """
     entry = gazetteer.entries.get(slug)
     if entry is None or BAND in entry.person.occupations:
         return False
@@ -144,7 +147,7 @@ def _read_progress(path: Path, today: date) -> dict[str, SyncedPerson]:
 
 
 def _find_last_checks(people_file: Path, now: datetime) -> dict[str, date]:
-    """The day on which each person was last checked, by a sync that has not been undone."""
+    """Return the day on which each person was last checked by a recent sync that has not been undone, by id."""
     days = {}
     for entry in record.read(record.journal_path(people_file)).active_entries:
         if isinstance(entry.operation, Sync) and now - entry.at < HISTORY:

@@ -28,11 +28,11 @@ class ImportedPerson:
     qid: str | None = None
 
     def parse_aliases(self, source: str) -> tuple[Alias, ...]:
-        """The aliases, each marked with its source. Raises BadGazetteer."""
+        """Parse the person's aliases, and mark each with its source. Raises BadGazetteer."""
         return tuple(replace(parse_alias(text, source), source=source) for text in self.aliases)
 
     def to_entry(self, source: str) -> Entry:
-        """The gazetteer entry for a new person. Raises BadGazetteer."""
+        """Build the gazetteer entry for a new person. Raises BadGazetteer."""
         return Entry.of(
             self.id,
             self.name,
@@ -45,12 +45,12 @@ class ImportedPerson:
 
 
 def imports_directory(people_file: Path) -> Path:
-    """`people.imports/` next to the journal."""
+    """Return the path of `people.imports/`, which is next to the journal."""
     return locate(people_file, ".imports")
 
 
 def read(path: Path) -> tuple[ImportedPerson, ...]:
-    """Raises BadGazetteer if the file or any of its lines cannot be read."""
+    """Read the people in an import's JSON Lines file. Raises BadGazetteer if the file or a line cannot be read."""
     try:
         with path.open("rb") as file:
             return tuple(_parse_line(line, path) for line in jsonlines.load(file))

@@ -16,13 +16,16 @@ log = logging.getLogger(__name__)
 
 
 def fallback_directory(people_file: Path) -> Path:
-    """var/journal/ for a people file in settings/. Any other has no fallback, and gets its own directory."""
+    """Return the directory that the journal may move to, which is var/journal/ for a people file in settings/.
+
+    Any other people file has no fallback, so the result is the directory that it is in.
+    """
     directory = people_file.parent
     return directory.parent / "var" / "journal" if directory.name == "settings" else directory
 
 
 def locate(people_file: Path, suffix: str) -> Path:
-    """The path of the journal (".jsonl"), or of something that belongs beside it. Raises OSError."""
+    """Return the path of the journal (suffix ".jsonl"), or of something that belongs beside it. Raises OSError."""
     fallback = fallback_directory(people_file) / people_file.name
     has_moved = fallback.parent.is_dir() and exists(fallback.with_suffix(".jsonl"))
     return (fallback if has_moved else people_file).with_suffix(suffix)
@@ -42,7 +45,10 @@ def move_if_read_only(people_file: Path) -> None:
 
 
 def find_ignored_changes(people_file: Path) -> tuple[str, ...]:
-    """A message if the journal in settings/ has changed since it was copied, as by a `git pull`."""
+    """Return a tuple with a warning if the journal in settings/ has changed since it was copied, or an empty one.
+
+    A `git pull` can cause that. Only the copy is used.
+    """
     original, current = people_file.with_suffix(".jsonl"), locate(people_file, ".jsonl")
     if original == current or not exists(original) or current.read_bytes().startswith(original.read_bytes()):
         return ()

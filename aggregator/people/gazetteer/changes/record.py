@@ -80,18 +80,21 @@ class JournalContents:
         return max((entry.number for entry in self.entries), default=0) + 1
 
     def create_entry(self, operation: Operation, reason: str, at: datetime | None) -> JournalEntry:
-        """The next entry, not yet written. at: defaults to now."""
+        """Create the journal's next entry, without writing it.
+
+        at: the time of the entry, which defaults to now.
+        """
         timestamp = (at or datetime.now(UTC)).astimezone(UTC)
         return JournalEntry(self.next_number, timestamp, operation, " ".join(reason[:MAX_REASON_CHARS].split()))
 
 
 def journal_path(people_file: Path) -> Path:
-    """`people.jsonl` next to `people.toml`, unless it has moved to var/journal/."""
+    """Return the path of the journal, `people.jsonl`, which is next to `people.toml` or has moved to var/journal/."""
     return location.locate(people_file, ".jsonl")
 
 
 def read(path: Path) -> JournalContents:
-    """A missing file is an empty journal. Raises BadInput if the file cannot be read at all."""
+    """Read a journal file. A missing file is an empty journal. Raises BadInput if the file cannot be read at all."""
     try:
         with path.open("rb") as file:
             return _parse_lines(jsonlines.load(file), path)
@@ -176,7 +179,7 @@ def _parse_lines(lines: Iterable[jsonlines.Line], path: Path) -> JournalContents
 
 
 def _parse_entry(line: jsonlines.Line) -> JournalEntry:
-    """Raises ValueError if the line is malformed or a field has the wrong type."""
+    """Parse one line of the journal. Raises ValueError if the line is malformed or a field has the wrong type."""
     if line.fields is None:
         raise ValueError(line.error)
     fields: dict[str, Any] = {"number": 0, "reason": "", "with": {}, **line.fields}

@@ -29,7 +29,7 @@ class Review:
         return Add(self.name)
 
     def find_in_journal(self, journal: JournalContents) -> JournalEntry | None:
-        """The latest entry about this name, if it made the same decision."""
+        """Return the journal's latest entry about this name if it made the same decision, or else None."""
         for entry in reversed(journal.active_entries):
             if isinstance(entry.operation, Retire) and entry.operation.person == slug(self.name):
                 return None

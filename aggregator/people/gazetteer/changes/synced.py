@@ -38,7 +38,10 @@ class SyncedPerson:
         return self.outcome in ("changed", "confirmed")
 
     def apply_to(self, entry: Entry) -> Entry:
-        """The entry with these facts, except aliases. They replace an earlier sync's, but never the user's."""
+        """Return the entry updated with these facts from Wikidata, except for the aliases.
+
+        The facts replace those of an earlier sync, but never the user's.
+        """
         origin = Provenance("wikidata", self.day.isoformat())
         known = {"qid": entry.person.qid, "born": entry.person.born, "died": entry.died}
         fetched = {"qid": self.qid, "born": self.born, "died": self.died}
@@ -70,12 +73,15 @@ class SyncedPerson:
 
 
 def is_users_fact(entry: Entry, fact: str, value: object) -> bool:
-    """Whether the user has stated this field, if only to say that it is empty."""
+    """Return whether the user has set this field of the entry, if only to say that it is empty."""
     return entry.origin_of(fact) == FROM_USER and (value is not None or fact in entry.origins)
 
 
 def read(path: Path, *, skip_damaged: bool = False) -> tuple[SyncedPerson, ...]:
-    """Raises BadGazetteer if the file or, without *skip_damaged*, any of its lines cannot be read."""
+    """Read the people in the JSON Lines file of a Wikidata sync.
+
+    Raises BadGazetteer if the file or, without *skip_damaged*, any of its lines cannot be read.
+    """
     people = []
     try:
         with path.open("rb") as file:

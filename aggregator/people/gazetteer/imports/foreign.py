@@ -131,7 +131,7 @@ def _read_json_rows(file: TextIO, path: Path) -> Iterator[Row]:
 
 
 def _stream_json_array(file: TextIO, path: Path) -> Iterator[Any]:
-    """The items of the array of rows, read in chunks. A malformed item yields a `BadItem`."""
+    """Yield the items of a JSON file's array of rows, reading it in chunks. A malformed item yields a `BadItem`."""
     buffer = file.read(CHUNK_CHARS)
     array_start = _ARRAY_START.match(buffer)
     if not array_start:
@@ -143,7 +143,7 @@ def _stream_json_array(file: TextIO, path: Path) -> Iterator[Any]:
 
 
 def _cell_text(value: object) -> str:
-    """The text of a plain JSON value, or of a SPARQL binding ({type, value})."""
+    """Return the text of a plain JSON value, or of a SPARQL binding ({type, value})."""
     if isinstance(value, dict):
         value = value.get("value")
     return "" if value is None else str(value)
@@ -202,7 +202,10 @@ def _has_several_people(row: TableRow, name: str) -> bool:
 
 
 def _parse_occupations(cells: Sequence[str]) -> tuple[str, ...]:
-    """The word "private" counts only as a whole occupation, so a private investigator is not private."""
+    """Convert the occupation cells of a row to the gazetteer's occupations.
+
+    The word "private" counts only as a whole occupation, so a private investigator is not private.
+    """
     occupations = normalize_occupations(cells)
     if PRIVATE not in (key(name) for cell in cells for name in re.split("[,;/|]", cell)):
         return occupations
@@ -229,7 +232,7 @@ def _full_name(name: str, first: str, last: str) -> str:
 
 
 def split_names(text: str) -> tuple[str, ...]:
-    """The names in a cell. The separator is the first of these that occurs: | ; newline / comma."""
+    """Split a cell into names. The separator is the first of these that occurs: | ; newline / comma."""
     separator = next((char for char in "|;\n/," if char in text), "|")
     names: list[str] = []
     for part in text.split(separator):
@@ -244,7 +247,7 @@ def split_names(text: str) -> tuple[str, ...]:
 
 
 def parse_year(text: str) -> int | None:
-    """The year in a date of any format, including a spreadsheet's serial number. None if it is ambiguous."""
+    """Return the year in a date of any format, including a spreadsheet's serial number, or None if it is ambiguous."""
     normalized = unicodedata.normalize("NFKC", text).strip()
     number = parse_integer(normalized)
     if number is not None and 10_000 <= number < 60_000:  # serial dates from 1927 to 2064
@@ -264,6 +267,6 @@ def is_column_name(text: str) -> bool:
 
 
 def is_name(text: str) -> bool:
-    """Whether the text is usable as a name: short, printable, and free of the data files' special characters."""
+    """Return whether the text is usable as a name: short, printable, and free of the data files' special characters."""
     has_valid_length = len(text) <= LONGEST_NAME and len(key(text)) > 1
     return has_valid_length and text.isprintable() and _FORBIDDEN_IN_NAMES.isdisjoint(text)

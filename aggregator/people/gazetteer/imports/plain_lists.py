@@ -20,7 +20,7 @@ _LOWERCASE_NOTE = re.compile(r", (?!the |jr|sr)[a-z0-9]")  # "Ada Lind, singer",
 
 
 def is_plain_list(path: Path) -> bool:
-    """Whether most lines of a file without a header are one name each, unlike those of a table or of prose."""
+    """Return whether most lines of a file without a header are one name each, unlike those of a table or of prose."""
     sample = [cells for _, cells in islice(_read_lines(path), SAMPLE_LINES)]
     name_count = sum(len(cells) == 1 and _may_be_name(cells[0]) for cells in sample)
     return name_count > len(sample) / 2
@@ -60,7 +60,10 @@ def _may_be_name(text: str) -> bool:
 
 
 def _is_heading(text: str) -> bool:
-    """Whether a line reads like "Our Celebrities" or "Tattle guest list", and doesn't begin with a first name."""
+    """Return whether a line is a heading such as "Our Celebrities" or "Tattle guest list", rather than a name.
+
+    A line that begins with a first name is never a heading.
+    """
     words = [word for word in key(text).split() if not word.isdecimal()]
     if not words or words[0] in load_vocabulary().given:
         return False
