@@ -48,11 +48,11 @@ class PublisherSignals:
 
     @classmethod
     def load(cls, store: KeyValueStore) -> Self:
-        """The signals as the latest crawls saw them. Raises IndexUnavailable."""
+        """Load the publishers' signals as the latest crawls saw them. Raises IndexUnavailable."""
         return cls(HOST_SIGNALS.read(store))
 
     def allows(self, url: str, use: str) -> bool:
-        """Whether the URL's publisher allows a use, such as `content_signals.AI_INPUT`."""
+        """Return whether the URL's publisher allows a use, such as `content_signals.AI_INPUT`."""
         if not self._hosts:
             return True
         host = _host(url)
@@ -61,7 +61,7 @@ class PublisherSignals:
         return signals is None or allows(signals.content, url, use)
 
     def labels(self, site: str) -> tuple[str, ...]:
-        """The signals of all hosts of a site, for display."""
+        """Return the signals of all hosts of a site, as labels for display."""
         hosts = (signals for signals in self._hosts.values() if site in signals.sites)
         return tuple(dict.fromkeys(label for signals in hosts for label in signals.labels))
 

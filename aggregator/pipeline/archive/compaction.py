@@ -50,7 +50,7 @@ def compact(folder: Path, now: datetime, *, pack: bool = False) -> tuple[int, in
 
 
 def _compact_day(paths: Iterable[Path], pack: bool) -> Iterator[int]:
-    """Yields how many files each new one replaces."""
+    """Merge or pack the archive files of one day, and yield how many files each new one replaces."""
     for group in group_by_size(paths, lambda path: path.stat().st_size, MAX_FILE_BYTES):
         if len(group) == 1 and not pack:
             continue
@@ -65,7 +65,10 @@ def _compact_day(paths: Iterable[Path], pack: bool) -> Iterator[int]:
 
 
 def _split_at_damage(paths: list[Path]) -> list[dict[Path, list[RecordLocation]]]:
-    """Consecutive intact files with their records. A damaged file stays apart, or it would hide the pages after it."""
+    """Split the files into series of consecutive intact ones, each file with its records.
+
+    A damaged file is left out, because it would hide the pages after it.
+    """
     intact = {path: records for path in paths if (records := locate_records(path)) is not None}
     series = groupby(paths, lambda path: path in intact)
     return [{path: intact[path] for path in files} for is_intact, files in series if is_intact]

@@ -57,7 +57,10 @@ class ForeignReader:
         self._temporary_dir = temporary_dir
 
     def read(self, file: BufferedReader) -> Iterator[Page]:
-        """The pages of a WARC or WACZ file. Raises DamagedArchive after those before the damage, or ArchiveFull."""
+        """Yield the pages of a WARC or WACZ file.
+
+        Raises DamagedArchive after yielding the pages before the damage, or ArchiveFull.
+        """
         if file.peek().startswith(packed.MAGIC):
             raise DamagedArchive(
                 "it is a packed day; copy it to done/ in ARCHIVE_DIR, and run `aggregator replay --all`"
@@ -71,7 +74,10 @@ class ForeignReader:
                 yield from self._read_wacz(copy)
 
     def _copy(self, file: IO[bytes]) -> IO[bytes]:
-        """A zip file has its table of contents at the end."""
+        """Copy a stream to a temporary file, and return that file. Raises ArchiveFull.
+
+        A zip file has its table of contents at the end, so it cannot be read as a stream.
+        """
         try:
             self._temporary_dir.mkdir(parents=True, exist_ok=True)
             copy = TemporaryFile(dir=self._temporary_dir)  # noqa: SIM115 - the caller closes it
@@ -170,20 +176,20 @@ class _WarcStream:
 
 
 def _is_marked_as_partial(record: Any) -> bool:
-    """Whether the crawler says that it stopped early, or that the response continues in another record."""
+    """Return whether the crawler says that it stopped early, or that the response continues in another record."""
     get_header = record.rec_headers.get_header
     is_only_segment = get_header("WARC-Segment-Total-Length") == str(record.length)
     return bool(get_header("WARC-Truncated") or (get_header("WARC-Segment-Number") and not is_only_segment))
 
 
 def parse_response(record: Any, site: str) -> Page | None:
-    """The page in one of warcio's records. None unless it is a dated HTML response with status 200."""
+    """Return the page in one of warcio's records, or None unless it is a dated HTML response with status 200."""
     response = _parse_transferred(record, site)
     return _join_chunks(response) if response else None
 
 
 def _parse_transferred(record: Any, site: str) -> Page | None:
-    """Like `parse_response`, but the body still has its Transfer-Encoding."""
+    """Return the page in a record as `parse_response` does, but with its body still in its Transfer-Encoding."""
     url = record.rec_headers.get_header("WARC-Target-URI") or ""
     if record.rec_type != "response" or not url.startswith(("http://", "https://")):
         return None

@@ -36,7 +36,10 @@ def find_pages(folder: Path, fetched: datetime) -> Iterator[Page]:
 
 
 def _candidate_files(folder: Path, fetched: datetime) -> list[Path]:
-    """The files of the runs that started before this time, on the same day or the one before. The newest is first."""
+    """Return the archive files that may hold a page fetched at this time, the newest first.
+
+    They are those of the runs that started before it, on the same day or the one before.
+    """
     patterns = [f"{day:%Y%m%d}T*.{kind}" for day in (fetched, fetched - timedelta(days=1)) for kind in ("gz", "zst")]
     paths = [path for part in (INCOMING, DONE) for pattern in patterns for path in (folder / part).glob(pattern)]
     latest_start = f"{fetched:%Y%m%dT%H%M%SZ}"
@@ -46,7 +49,10 @@ def _candidate_files(folder: Path, fetched: datetime) -> list[Path]:
 
 @lru_cache(MAX_CACHED_FILES)
 def _read_offsets(path: Path, inode: int, size_bytes: int) -> Mapping[datetime, list[int]]:
-    """Where the records of a file start, by time of fetch. Inode and size keep a rewritten file out of the cache."""
+    """Return the positions at which the records of an archive file start, by time of fetch.
+
+    inode, size_bytes: part of the cache key, so that a rewritten file is read again.
+    """
     offsets = defaultdict(list)
     if runs.is_packed(path):
         with path.open("rb") as file:
@@ -61,7 +67,10 @@ def _read_offsets(path: Path, inode: int, size_bytes: int) -> Mapping[datetime, 
 
 
 def _find_gzip_starts(path: Path, size_bytes: int) -> Iterator[tuple[int, bytes]]:
-    """The offset and first bytes of all that may be a record. A whole day's pages take too long to decompress."""
+    """Yield the offset and first bytes of everything in a file that may be the start of a gzip record.
+
+    A whole day's pages would take too long to decompress.
+    """
     with path.open("rb") as file:
         for offset in range(0, size_bytes, SCAN_BYTES):
             file.seek(offset)

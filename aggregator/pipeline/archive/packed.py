@@ -98,14 +98,17 @@ class PackedReader:
         self.rows = sorted(row for frame in self._frames for row in frame.rows)
 
     def read(self, rows: Iterable[TableRow]) -> Iterator[PackedRecord]:
-        """These records, in the order in which they are stored."""
+        """Yield the records of these rows, in the order in which they are stored."""
         wanted = set(rows)
         for frame in tuple(self._frames):
             if not wanted.isdisjoint(frame.rows):
                 yield from self._read_frame(frame, wanted)
 
     def read_in_order(self, rows: Sequence[TableRow]) -> Iterator[PackedRecord]:
-        """These records by position. That takes several passes over a large file, but no disk space."""
+        """Yield the records of these rows, sorted by position.
+
+        That takes several passes over a large file, but no disk space.
+        """
         for group in group_by_size(rows, lambda row: row.size_bytes, MAX_SORT_BYTES):
             yield from sorted(self.read(group))
 

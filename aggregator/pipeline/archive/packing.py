@@ -30,7 +30,10 @@ class RecordLocation(NamedTuple):
 
 
 def locate_records(path: Path) -> list[RecordLocation] | None:
-    """The records of a gzip file. None, with a warning, if it has anything but intact pages."""
+    """Return the location of each record in a gzip archive file.
+
+    If the file has anything but intact pages, log a warning and return None.
+    """
     locations = []
     try:
         with path.open("rb") as file:

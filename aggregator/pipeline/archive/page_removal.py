@@ -56,7 +56,10 @@ def _remove_from_locked_file(path: Path, file: BinaryIO, is_unwanted: PageFilter
 
 
 def _read_all(path: Path, file: BinaryIO, damage: list[int]) -> Iterator[ArchivedPage]:
-    """Includes a last page that a crash has cut off. Its headers say whose it is, so it is no damage."""
+    """Yield all pages of an archive file, including a last one that a crash has cut off.
+
+    The headers of that page say whose it is, so it does not count as damage.
+    """
     end = 0
     for record in runs.read_records(path, any_order=True, damage=damage):
         end = record.end

@@ -16,7 +16,9 @@ _CONTAINER_TAG = re.compile(rb"<(/?)(?:article|div|main)[\s>]", re.IGNORECASE)
 
 
 def is_partial(transferred: bytes, body: bytes, headers: Mapping[str, str], max_bytes: int) -> bool:
-    """Whether a page is plainly cut. One that reaches `</body>` or `</html>` is whole, whatever its headers say.
+    """Return whether a page is clearly cut off.
+
+    One that reaches `</body>` or `</html>` is whole, whatever its headers say.
 
     transferred: the body as the record has it. body: the same without chunked encoding.
     headers: the HTTP headers, with names in lower case. max_bytes: no more than this is decompressed.
@@ -41,7 +43,7 @@ def is_partial(transferred: bytes, body: bytes, headers: Mapping[str, str], max_
 
 
 def _is_transfer_complete(transferred: bytes, headers: Mapping[str, str]) -> bool | None:
-    """Whether all the announced bytes are there. None if the response doesn't say where it ends.
+    """Return whether all the announced bytes are there, or None if the response doesn't say where it ends.
 
     Some crawlers store a body decoded, and keep the headers. It then has no chunks, or is longer than announced.
     """

@@ -32,14 +32,17 @@ class QuarantinedPage:
 
 
 def list_pages(folder: Path) -> Iterator[QuarantinedPage]:
-    """The quarantined pages, the oldest first. Skips files that a running crawl is still writing."""
+    """Yield the quarantined pages, the oldest first. Files that a running crawl is still writing are skipped."""
     for path in runs.unlocked_files(folder, QUARANTINE):
         for record in runs.read_records(path):
             yield QuarantinedPage(_page_id(record.page), record.page, record.error, path)
 
 
 def find(folder: Path, ids: Collection[str]) -> tuple[QuarantinedPage, ...]:
-    """The pages with these ids. A prefix of an id is enough. Raises BadInput if one is unknown or ambiguous."""
+    """Return the quarantined pages with these ids. Raises BadInput if one is unknown or ambiguous.
+
+    A prefix of an id is enough.
+    """
     pages = [page for page in list_pages(folder) if page.id.startswith(tuple(ids))]
     for prefix in ids:
         matches = sorted({page.id for page in pages if page.id.startswith(prefix)})

@@ -44,5 +44,8 @@ def _clean_day(paths: list[Path]) -> list[Path]:
 
 
 def _record_key(record: ArchivedPage) -> _RecordKey:
-    """The id alone is not enough, because another program may have compressed several records as one."""
+    """Return the key by which a repeated record is recognised: its id, its URL and its time of fetch.
+
+    The id alone is not enough, because another program may have compressed several records as one.
+    """
     return record.id, record.page.url, record.page.fetched

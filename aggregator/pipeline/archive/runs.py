@@ -115,12 +115,12 @@ class ArchiveWriter:
 
 
 def run_name(path: Path) -> str:
-    """The name of the run that wrote a file."""
+    """Return the name of the run that wrote an archive file."""
     return path.name.removesuffix(".warc.gz").removesuffix(packed.SUFFIX)
 
 
 def run_start(path: Path) -> datetime:
-    """The time in the name of an archive file, or else its modification time."""
+    """Return when an archive file's run started, from the file's name or else from its modification time."""
     try:
         return datetime.strptime(run_name(path).partition("-")[0], RUN_NAME_FORMAT).replace(tzinfo=UTC)
     except ValueError:
@@ -128,7 +128,7 @@ def run_start(path: Path) -> datetime:
 
 
 def run_day(path: Path) -> str:
-    """The day in UTC on which a file's run started, such as "20261125"."""
+    """Return the day in UTC on which a file's run started, such as "20261125"."""
     return path.name[:DAY_PREFIX_LENGTH]
 
 
@@ -137,26 +137,28 @@ def is_packed(path: Path) -> bool:
 
 
 def list_files(folder: Path, *parts: str) -> tuple[Path, ...]:
-    """The files in these subfolders of the archive, the oldest first. Raises OSError."""
+    """Return the files in these subfolders of the archive, the oldest first. Raises OSError."""
     paths = (path for part in parts for path in list_folder(folder / part))
     files = (path for path in paths if path.name.endswith((".warc.gz", packed.SUFFIX)) and is_file(path))
     return tuple(sorted(files, key=lambda path: path.name))
 
 
 def unfinished_files(folder: Path) -> tuple[Path, ...]:
-    """The files in `incoming/` whose run has died or lost its index."""
+    """Return the files in `incoming/` whose run has died or lost its index."""
     return unlocked_files(folder, INCOMING)
 
 
 def unlocked_files(folder: Path, part: str) -> tuple[Path, ...]:
-    """The files in a subfolder of the archive that no process is writing."""
+    """Return the files in a subfolder of the archive that no process is writing."""
     return tuple(path for path in list_files(folder, part) if not is_locked(path))
 
 
 def walk_files(folder: Path, on_error: Callable[[Path, OSError], None] | None = None) -> Iterator[Path]:
-    """Every file that no crawl is writing. Compaction waits until the iteration has ended, so no page is missed.
+    """Yield every archive file that no crawl is writing.
 
-    on_error: is called for each subfolder that cannot be read. The others are still walked. By default, it raises.
+    Compaction waits until the iteration has ended, so no page is missed.
+    on_error: is called for each subfolder that cannot be read, and the others are still walked. Without it, the
+    error is raised.
     """
     can_be_locked = os.access(folder / DONE, os.R_OK)
     with lock_directory(folder / DONE) if can_be_locked else nullcontext():
@@ -172,7 +174,7 @@ def walk_files(folder: Path, on_error: Callable[[Path, OSError], None] | None = 
 
 
 def find_runs(folder: Path, runs: tuple[str, ...]) -> tuple[Path, ...]:
-    """The files of these runs. Raises BadInput if one is unknown."""
+    """Return the archive files of the runs with these names. Raises BadInput if one is unknown."""
     paths = {run_name(path): path for path in list_files(folder, INCOMING, DONE, QUARANTINE)}
     for run in runs:
         if run not in paths:
@@ -181,7 +183,7 @@ def find_runs(folder: Path, runs: tuple[str, ...]) -> tuple[Path, ...]:
 
 
 def size_bytes(folder: Path) -> int:
-    """The total size of the archive."""
+    """Return the total size of the archive's files in bytes."""
     return sum(path.stat().st_size for path in list_files(folder, INCOMING, DONE, QUARANTINE))
 
 
@@ -198,9 +200,10 @@ def move_to_done(folder: Path, path: Path) -> Path:
 
 
 def read_pages(path: Path) -> Iterator[Page]:
-    """The pages of a file in the order in which they were fetched. Skips what damage hides, with a warning.
+    """Yield the pages of an archive file in the order in which they were fetched.
 
-    The pages of another program's file have no site, and may still have their Content-Encoding.
+    Damaged parts are skipped with a warning. The pages of another program's file have no site, and may still have
+    their Content-Encoding.
     """
     return (record.page for record in read_records(path))
 
@@ -208,7 +211,7 @@ def read_pages(path: Path) -> Iterator[Page]:
 def read_records(
     path: Path, offset: int = 0, stop: int = sys.maxsize, *, any_order: bool = False, damage: list[int] | None = None
 ) -> Iterator[ArchivedPage]:
-    """Like `read_pages`, with each page's error and position.
+    """Yield the pages of an archive file as `read_pages` does, each with its error and its position.
 
     offset: the `start` of the first record to read. stop: records that start there or later are not read.
     any_order: reads a packed file much faster. damage: collects the byte offsets of the parts that cannot be read.

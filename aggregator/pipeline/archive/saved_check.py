@@ -48,7 +48,10 @@ class Recording:
         return text
 
     def to_warc(self, file_name: str) -> bytes:
-        """The content of a WARC file, which is compressed if its name ends in ".gz". Raises BadInput."""
+        """Return the recording as the bytes of a WARC file, which is compressed if its name ends in ".gz".
+
+        Raises BadInput if the answers are too large.
+        """
         data = BytesIO()
         writer = WARCWriter(data, gzip=file_name.lower().endswith(".gz"))
         answers = [(url, answer) for url, answers in self.answers.items() for answer in answers]

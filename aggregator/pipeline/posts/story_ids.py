@@ -176,7 +176,7 @@ class StoryIdResolver:
         return story
 
     def _move_wrong_claimant(self, owner: Story, posts: StoredPosts) -> None:
-        """If an earlier page wrongly declared the URL of *owner*, move its story away before *owner* overwrites it."""
+        """Move a story that wrongly declared the URL of *owner* to its own URL, before *owner* overwrites it."""
         claimant = self._claimants.pop(owner.id, None)
         if claimant is None or _may_share_url(claimant, owner):
             return

@@ -76,7 +76,10 @@ def _with_present_source(story: Story, present: Fetch) -> Story:
 
 
 def _with_source_of(fetch: Fetch, present: Fetch) -> Fetch:
-    """`replay --reselect` may have given a page the values of a selector, or taken them away."""
+    """Return the fetch with the source of *present*, if one has a spider's values and the other has no source.
+
+    `replay --reselect` may have given a page the values of a selector, or taken them away.
+    """
     return replace(fetch, source=present.source) if {fetch.source, present.source} == {"", SPIDER} else fetch
 
 

@@ -23,7 +23,7 @@ class SitePeriod:
     until: datetime | None = None
 
     def has_page(self, page: Page) -> bool:
-        """Whether a page is of the site and the period."""
+        """Return whether a page belongs to the site and was fetched in the period."""
         is_earlier = self.since is not None and page.fetched < self.since
         is_later = self.until is not None and page.fetched >= self.until
         return page.site == self.site and not is_earlier and not is_later
@@ -56,5 +56,5 @@ class SitePeriod:
                     yield path
 
     def may_be_in(self, path: Path) -> bool:
-        """Whether a file may have pages of the period, or later ones."""
+        """Return whether an archive file may have pages of the period, or later ones."""
         return self.since is None or runs.run_start(path) + MAX_FILE_SPAN >= self.since

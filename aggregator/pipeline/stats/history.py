@@ -78,7 +78,10 @@ class CrawlHistory:
         return SiteState(self.standing, self.reason, has_sources, is_in_quarantine)
 
     def including(self, crawl: CrawlSummary, status: SiteStatus | None = None) -> Self:
-        """The history with one more crawl. status: None keeps the previous status."""
+        """Return a copy of the history with one more crawl added.
+
+        status: the site's new status. None keeps the previous one.
+        """
 
         def add(name: str) -> Counter[str]:
             return Counter(getattr(self.total, name)) + Counter(getattr(crawl, name))
@@ -135,18 +138,18 @@ class TimingRecorder:
             self._index[operation] = self._index[operation].plus(CallStats(1, seconds, int(failed)))
 
     def timings(self) -> PipelineTimings:
-        """Everything recorded so far."""
+        """Return a copy of all timings recorded so far."""
         with self._lock:
             return PipelineTimings(dict(self._stages), dict(self._index))
 
 
 def load_histories(index: Index, among: Iterable[str] | None = None) -> tuple[CrawlHistory, ...]:
-    """The histories of all sites, or only of those in *among*, sorted by site. Raises IndexUnavailable."""
+    """Return the crawl histories of all sites, or only of those in *among*, sorted by site. Raises IndexUnavailable."""
     return tuple(CRAWL_HISTORIES.read(index, among).values())
 
 
 def load_timings(index: Index) -> PipelineTimings:
-    """The timings of all crawls together. Raises IndexUnavailable."""
+    """Return the pipeline timings of all crawls together. Raises IndexUnavailable."""
     return TIMINGS.get(index, TIMINGS_KEY) or PipelineTimings()
 
 

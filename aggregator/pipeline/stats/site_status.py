@@ -78,7 +78,7 @@ class SiteState:
 
 
 def site_state(counts: CrawlCounts, previous: SiteState | None = None) -> SiteState | None:
-    """The state of a site after a crawl or a check. None if it made no request, or was stopped too early."""
+    """Return the state of a site after a crawl or a check, or None if it made no request or was stopped too early."""
     status = site_status(counts)
     if status is None:
         return None
@@ -111,7 +111,7 @@ def _new_state(status: SiteStatus, counts: CrawlCounts) -> SiteState:
 
 
 def site_status(counts: CrawlCounts) -> SiteStatus | None:
-    """The status that one crawl shows by itself. None if it made no request, or was stopped too early."""
+    """Return the site's status as one crawl alone shows it, or None if it made no request or was stopped too early."""
     if counts.has_only_read_sources:
         return None
     if not _has_only_rechecks(counts):
@@ -152,7 +152,10 @@ def _status_without_sources(reasons: set[str]) -> SiteStatus:
 
 
 def _has_only_rechecks(counts: CrawlCounts) -> bool:
-    """Whether no source could be read and no story is new. Stored stories may be fetched, but no more will come."""
+    """Return whether a crawl could read no source and found no new story.
+
+    Stored stories may still be fetched, but no more will come.
+    """
     return bool(counts.discovery_failed) and not counts.sources and not counts.count_stories("new")
 
 
@@ -164,7 +167,7 @@ def _has_whole_story(counts: CrawlCounts) -> bool:
 
 
 def _is_still(previous: SiteStatus, status: SiteStatus, counts: CrawlCounts) -> bool:
-    """Whether a crawl shows nothing against the previous status, as when no page was due."""
+    """Return whether the previous status still holds because a crawl shows nothing new, as when no page was due."""
     if previous == "headlines" and status == "refuses":  # the refused pages have left the feed
         return True
     has_new_links = previous in WITHOUT_LINKS and counts.discovered > 0
@@ -185,7 +188,7 @@ def _main_reason(status: SiteStatus, counts: CrawlCounts) -> str:
 
 
 def _needs_browser(counts: CrawlCounts) -> bool:
-    """Whether most pages or all listings are empty without their scripts, or the browser for them is missing."""
+    """Return whether most pages or all listings are empty without their scripts, or the browser for them is missing."""
     if not counts.sources and "needs JavaScript" in counts.discovery_failed:
         return True
     return 2 * counts.script_pages > counts.fetched or "no browser" in counts.failed | counts.discovery_failed
@@ -200,7 +203,7 @@ def _failure_status(reasons: set[str], default: SiteStatus) -> SiteStatus:
 
 
 def format_status(status: SiteStatus, since: datetime | None, now: datetime, zone: ZoneInfo) -> str:
-    """The words that follow the name of the site, such as "gives headlines only since Tuesday"."""
+    """Format a status as the words that follow the site's name, such as "gives headlines only since Tuesday"."""
     suffix = f" since {_format_since(since.astimezone(zone), now.astimezone(zone))}" if since else ""
     return STATUS_TEXTS[status].format(since=suffix)
 

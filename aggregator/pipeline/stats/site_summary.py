@@ -39,24 +39,27 @@ class SiteGroup:
 
 
 def site_yield(status: SiteStatus) -> str:
-    """What a site with this status gives."""
+    """Return the words for what a site with this status gives: whole stories, headlines or nothing."""
     return {"works": WHOLE, "headlines": HEADLINES}.get(status, NOTHING)
 
 
 def format_state(state: SiteState) -> str:
-    """Such as "nothing, because the site is unreachable (dns)"."""
+    """Format what a site gives and why, such as "nothing, because the site is unreachable (dns)"."""
     return _format_heading(state.status) + _format_reason(state.reason)
 
 
 def format_totals(states: Mapping[str, SiteState]) -> str:
-    """Such as "9 sites: 7 with whole stories, 2 with nothing"."""
+    """Format how many sites give what, such as "9 sites: 7 with whole stories, 2 with nothing"."""
     counts = Counter(site_yield(state.status) for state in states.values())
     parts = (f"{counts[name]} with {name}" for name in (WHOLE, HEADLINES, NOTHING) if counts[name])
     return f"{pluralize(len(states), 'site')}: {', '.join(parts)}"
 
 
 def group_sites(states: Mapping[str, SiteState]) -> Iterator[SiteGroup]:
-    """One group for each status that occurs, the best first. Sites that need other advice get their own group."""
+    """Yield a group of sites for each status that occurs, the best first.
+
+    Sites that need other advice get their own group.
+    """
     for status in STATUS_TEXTS:
         by_advice = defaultdict(list)
         for site in sorted(states):
@@ -73,7 +76,7 @@ def format_advice(state: SiteState, sites: Sequence[str]) -> str:
 
 
 def format_reasons(reasons: Counter[str]) -> str:
-    """Such as "2 http 500, 1 timeout"."""
+    """Format reasons with their counts, such as "2 http 500, 1 timeout"."""
     return ", ".join(f"{count} {reason}" for reason, count in sorted(reasons.items()))
 
 

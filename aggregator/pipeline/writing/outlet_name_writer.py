@@ -89,7 +89,7 @@ class OutletNames:
 
 
 def _gives_name(spider: type) -> bool:
-    """Whether a spider's docstring has a name for readers."""
+    """Return whether a spider's docstring gives the outlet's name for readers."""
     if not spider.__doc__:
         return False
     if not is_news_spider(spider):
@@ -98,7 +98,10 @@ def _gives_name(spider: type) -> bool:
 
 
 def _has_form_of_spec(docstring: str) -> bool:
-    """Whether a docstring is like "Voice of the Quay: local news". Any other is written for programmers."""
+    """Return whether a docstring begins with an outlet's name and a colon, like "Voice of the Quay: local news".
+
+    Any other docstring is written for programmers.
+    """
     first_line, _, _ = docstring.strip().partition("\n")
     name, colon, _ = first_line.partition(": ")
     words = name.split()

@@ -32,7 +32,10 @@ class BatchedIndexWriter:
     def __init__(
         self, index: Index, mute_restored: Callable[[Story], None], expects_pages: Callable[[], bool] = lambda: True
     ) -> None:
-        """expects_pages: whether further pages are being fetched or read, for which a batch may wait."""
+        """Create a writer with one batch for stories and one for page log records.
+
+        expects_pages: returns whether further pages are being fetched or read, for which a batch may wait.
+        """
         self._index = index
         self._mute_restored = mute_restored
         self._ids = StoryIdResolver(index, mute_restored)
