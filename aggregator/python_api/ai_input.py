@@ -13,7 +13,10 @@ WITHHELD_NOTE = "the publisher does not allow its text as input for AI; only the
 
 
 def withhold_from_digest[T](part: T, signals: PublisherSignals) -> T:
-    """A digest, or any part of one, without the excerpts, quotations and notices of those publishers."""
+    """Return a digest, or any part of one, without the text of publishers that forbid its use as AI input.
+
+    Their excerpts, quotations and notices are removed.
+    """
     withheld: T = _withhold(part, signals)
     return withheld
 

@@ -72,7 +72,7 @@ class Story(model.Story):
         return f"<Story {sanitize(self.title)!r} of {self.site or 'no site'}>"
 
     def _repr_html_(self) -> str:
-        """The story as a card in a notebook. It loads nothing from the web."""
+        """Render the story as an HTML card for a notebook. The card loads nothing from the web."""
         day = f"{self.published:%Y-%m-%d}" if self.published else ""
         title = _to_html(self.title)
         byline = _to_html(" · ".join(filter(None, (self.site, day, ", ".join(self.authors)))))
@@ -132,7 +132,7 @@ class SupportsToDict(Protocol):
     """Anything that can be converted to JSON values."""
 
     def to_dict(self) -> dict[str, Any]:
-        """The fields."""
+        """Return the object's fields as a dict."""
         ...
 
 
