@@ -8,11 +8,14 @@ _COPYRIGHT_NOTICE = re.compile(
 
 
 def is_copyright_notice(text: str) -> bool:
-    """Whether a text is a notice such as "© 2026 Lantern Holdings". A name may end with the sign."""
+    """Return whether a text is a copyright notice such as "© 2026 Lantern Holdings".
+
+    A name that merely ends with the sign is not a notice.
+    """
     return _COPYRIGHT_NOTICE.search(text) is not None
 
 
 def is_outlet_name(text: str) -> bool:
-    """Whether a declared name can be shown: it is no handle, URL, copyright notice or bare punctuation."""
+    """Return whether a declared name can be shown: it is not a handle, URL, copyright notice or bare punctuation."""
     is_address = text.startswith("@") or "://" in text
     return any(map(str.isalnum, text)) and not is_address and not is_copyright_notice(text)

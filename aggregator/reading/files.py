@@ -29,7 +29,7 @@ class PageInput:
 
 
 def page_from_bytes(body: bytes, url: str, fetched: datetime, headers: Mapping[str, str] | None = None) -> Page:
-    """A page from HTML or MHTML. If *url* is only a file name, the URL that the browser saved is used."""
+    """Build a page from HTML or MHTML. If *url* is only a file name, the URL that the browser saved is used."""
     comment = _SAVED_FROM.search(body[:4096])
     saved_url = comment[1].decode("ascii") if comment else ""
     if mhtml := parse_mhtml(body):
@@ -41,8 +41,9 @@ def page_from_bytes(body: bytes, url: str, fetched: datetime, headers: Mapping[s
 
 
 def text_page(text: bytes, url: str, fetched: datetime, warn: Callable[[str], object] = lambda message: None) -> Page:
-    """A page from plain text, in which nothing is treated as markup. Raises BadInput if it can't be decoded.
+    """Build a page from plain text, in which nothing is treated as markup.
 
+    Raises BadInput if the text can't be decoded.
     warn: is called with a note if the text is not Unicode.
     """
     decoded = encodings.decode_text(
@@ -55,7 +56,10 @@ def text_page(text: bytes, url: str, fetched: datetime, warn: Callable[[str], ob
 
 
 def read_page_file(path: Path, limit: int) -> bytes:
-    """The decompressed content of a file. Raises BadInput if it can't be read or has more than *limit* bytes."""
+    """Return the decompressed content of a file.
+
+    Raises BadInput if it can't be read or has more than *limit* bytes.
+    """
     try:
         with path.open("rb") as file:
             return read_and_inflate(file, limit, str(path))
@@ -67,7 +71,10 @@ def read_page_file(path: Path, limit: int) -> bytes:
 
 
 def read_and_inflate(file: BinaryIO, limit: int, name: str) -> bytes:
-    """The content of an open file, decompressed if it is gzip. Raises BadInput for more than *limit* bytes."""
+    """Return the content of an open file, decompressed if it is gzip.
+
+    Raises BadInput if it has more than *limit* bytes.
+    """
     content = file.read(limit + 1)
     if len(content) > limit:
         raise BadInput(f"{name!r} has more than {limit} bytes; see DOWNLOAD_MAXSIZE")
@@ -75,7 +82,7 @@ def read_and_inflate(file: BinaryIO, limit: int, name: str) -> bytes:
 
 
 def read_manifest(file: BinaryIO, folder: Path, limit: int, now: datetime) -> Iterator[PageInput]:
-    """The pages that a JSON Lines manifest lists. A bad line gives an input with an error.
+    """Yield the pages that a JSON Lines manifest lists. For a bad line, yield an input with an error.
 
     A relative path is looked up in *folder* first, then in the working directory.
     """

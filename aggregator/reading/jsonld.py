@@ -37,7 +37,7 @@ Node = dict[str, Any]
 
 
 def parse_nodes(blocks: Iterable[str]) -> list[Node]:
-    """The nodes of all blocks, outer ones first."""
+    """Parse JSON-LD blocks and return all their nodes, outer ones first."""
     nodes: list[Node] = []
     for block in blocks:
         if 2 < len(block) <= MAX_BLOCK_CHARS:
@@ -46,18 +46,21 @@ def parse_nodes(blocks: Iterable[str]) -> list[Node]:
 
 
 def node_types(node: Node) -> tuple[str, ...]:
-    """The type names of a node, without their namespace."""
+    """Return the type names of a node, without their namespace."""
     names = _as_list(node.get("@type") or node.get("type"))
     return tuple(str(name).rsplit("/", 1)[-1].rsplit(":", 1)[-1] for name in names if name)
 
 
 def is_article(node: Node) -> bool:
-    """Whether a node describes a story."""
+    """Return whether a node's type is that of a story."""
     return any(ARTICLE_TYPE.search(name) and not NOT_ARTICLE_TYPE.search(name) for name in node_types(node))
 
 
 def plain_text(value: Any) -> str:
-    """A value as one line without tags and entities. A node gives its name, and a list its first item with text."""
+    """Convert a JSON-LD value to one line of text without tags and entities.
+
+    For a node, its name is used, and for a list, its first item with text.
+    """
     if isinstance(value, list):
         return next(filter(None, map(plain_text, value)), "")
     if isinstance(value, dict):
@@ -71,7 +74,7 @@ def plain_text(value: Any) -> str:
 
 
 def article_body(node: Node) -> str:
-    """The text of a story. For a live blog, the headline and text of each update."""
+    """Return the text of a story's node. For a live blog, that is the headline and text of each update."""
     body = node.get(BODY_KEY)
     if not body and isinstance(updates := node.get("liveBlogUpdate"), list):
         parts = (update.get(key) for update in updates if isinstance(update, dict) for key in ("headline", BODY_KEY))
@@ -91,7 +94,7 @@ def _decode_again(text: str) -> str:
 
 
 def url_of(value: Any) -> str:
-    """The URL of a node, or of the first in a list."""
+    """Return the URL of a node, or of the first node in a list, or else an empty string."""
     if isinstance(value, list):
         value = value[0] if value else None
     if isinstance(value, dict):
@@ -100,27 +103,36 @@ def url_of(value: Any) -> str:
 
 
 def image_url(node: Node, nodes: list[Node]) -> str:
-    """The URL of a node's first image. nodes: all of the page, to resolve a reference."""
+    """Return the URL of a node's first image.
+
+    nodes: all nodes of the page, in which a reference is looked up.
+    """
     image = resolve_reference(next(iter(_as_list(node.get("image"))), None), nodes, "url")
     has_url = isinstance(image, str) or (isinstance(image, dict) and (image.get("url") or image.get("contentUrl")))
     return url_of(image if has_url else node.get("thumbnailUrl"))
 
 
 def logo_urls(nodes: Iterable[Node]) -> set[str]:
-    """The URLs of the logos of the site and its publisher."""
+    """Return the URLs of the logos of the site and its publisher."""
     owners = (owner for node in nodes for owner in (node, node.get("publisher")) if isinstance(owner, dict))
     return {url_of(owner["logo"]) for owner in owners if owner.get("logo")}
 
 
 def resolve_reference(value: Any, nodes: list[Node], field: str) -> Any:
-    """If a value has an @id but lacks *field*, the node with that @id which has it. Otherwise the value."""
+    """Return the node that a value refers to by its @id, if the value lacks *field* and that node has it.
+
+    Otherwise return the value itself.
+    """
     if not isinstance(value, dict) or field in value or "@id" not in value:
         return value
     return next((node for node in nodes if node.get("@id") == value["@id"] and field in node), value)
 
 
 def author_entries(value: Any, nodes: list[Node]) -> Iterator[tuple[str, str, str]]:
-    """The name, type and URL of each author in a field, without photographers. The URL replaces a missing name."""
+    """Yield the name, type and URL of each author in a field, leaving out photographers.
+
+    If a name is missing, the URL takes its place.
+    """
     for entry in _as_list(value)[:MAX_AUTHORS]:
         is_role = isinstance(entry, dict) and isinstance(entry.get("author"), dict)  # a Role wraps the person
         author = resolve_reference(entry["author"] if is_role else entry, nodes, "name")
@@ -181,7 +193,10 @@ def _parse_repaired(block: str) -> Any:
 
 
 def _salvage_keys(block: str) -> Node:
-    """A node with the first string value of each useful key, and the first name after "author"."""
+    """Recover a node from a JSON-LD block that can't be parsed.
+
+    The node has the first string value of each useful key, and the first name after "author".
+    """
     node: Node = {}
     for key in ("@type", *SALVAGED_KEYS, BODY_KEY):
         if match := re.search(rf'"{key}"\s*:\s*(?=")', block):

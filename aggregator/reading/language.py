@@ -40,7 +40,10 @@ WORD = re.compile(r"[^\W\d_](?:[^\W\d_]|[\u0900-\u09ff])*")  # Indic vowel signs
 
 
 def choose_language(declared: str | None, text: str) -> str | None:
-    """The code of the declared language, unless there is none or the text is clearly in another. None if unclear."""
+    """Return the code of the declared language, or of the detected one if none is declared or it is clearly wrong.
+
+    The result is None if the language is unclear.
+    """
     sample = text[:SAMPLE_CHARS]
     if by_script := _detect_script(sample):
         return declared if declared in SCRIPTS else by_script
@@ -58,7 +61,7 @@ def choose_language(declared: str | None, text: str) -> str | None:
 
 
 def uncommon_words(text: str, language: str | None) -> set[str]:
-    """The words of a text in lower case, without the frequent ones of its language, such as "with"."""
+    """Return the words of a text in lower case, without the frequent ones of its language, such as "with"."""
     frequent = _frequent_words(language if language in CODES else "en")
     return {word for word in WORD.findall(text.lower()) if len(word) >= MIN_UNCOMMON_LETTERS} - frequent
 
@@ -76,7 +79,11 @@ def _detect_script(text: str) -> str | None:
 
 
 def _detect(text: str) -> str | None:
-    """The tagger's guess is good even for a headline, but it knows only a few languages. Frequent words check it."""
+    """Detect the language of a text and return its code, or None if it is unclear.
+
+    The tagger's guess is good even for a headline, but it knows only a few languages. So the guess is checked
+    against each language's frequent words.
+    """
     guess, words = guess_language(text), set(WORD.findall(text))
     if guess == "en" and sum(map(_is_english, words)) >= max(MIN_OWN_WORDS, MIN_ENGLISH_SHARE * len(words)):
         return guess

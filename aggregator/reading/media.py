@@ -64,13 +64,16 @@ CREDIT_LABEL = re.compile(
 
 
 def base_url(reading: Reading) -> str:
-    """The URL against which relative URLs are resolved: that of <base>, or else the page's."""
+    """Return the URL against which relative URLs are resolved: that of <base>, or else the page's."""
     base = reading.tree.find("head/base")
     return join_url(reading.page.url, "" if base is None else base.get("href", "")) or reading.page.url
 
 
 def extract_media(reading: Reading, lines: Collection[str]) -> tuple[Media, ...]:
-    """The story's images and videos, in document order. lines: its text, which shows where it ends."""
+    """Return the story's images and videos, in document order.
+
+    lines: the story's text, which shows where the story ends.
+    """
     elements = _story_elements(page_outline(reading), set(lines))
     cache: dict[html.HtmlElement, bool] = {}
     figures = {figure: None for figure in _find_figures(elements) if not is_outside_story(figure, cache=cache)}
@@ -86,13 +89,13 @@ def extract_media(reading: Reading, lines: Collection[str]) -> tuple[Media, ...]
 
 
 def is_story_image(url: str) -> bool:
-    """Whether an image may belong to the story, and is not the site's logo, its default image or an emoji."""
+    """Return whether an image may belong to the story, and is not the site's logo, its default image or an emoji."""
     path = url.partition("?")[0]
     return not GENERIC_IMAGE_URL.search(path) and not EMOJI_URL.search(path)
 
 
 def split_caption(figure: html.HtmlElement) -> tuple[str, str]:
-    """The caption and the credit in an element."""
+    """Return the caption and the picture credit that an element contains, as two strings."""
     credits = (_one_line(element.text_content()) for element in cast(list[Any], CREDIT_ELEMENTS(figure)))
     credit = next((text for text in credits if 1 < len(text) <= MAX_CREDIT_CHARS), "")
     captions = (_one_line(element.text_content()) for element in cast(list[Any], CAPTION_ELEMENTS(figure)))
@@ -110,10 +113,10 @@ def separate_credit(caption: str, credit: str = "") -> tuple[str, str]:
 
 
 def _story_elements(outline: PageOutline, lines: Collection[str]) -> Sequence[html.HtmlElement]:
-    """The elements from the story's start to its last paragraph.
+    """Return the elements from the story's start to its last paragraph.
 
-    It starts with its <article>, or else its headline or first paragraph. Images just above the headline count, unless
-    they link to another page.
+    The story starts with its <article>, or else its headline or first paragraph. Images just above the headline are
+    included, unless they link to another page.
     """
     paragraphs = list(outline.elements[0].iter("p"))
 
@@ -150,7 +153,7 @@ def _links_to_other_page(element: html.HtmlElement) -> bool:
 
 
 def _find_figures(elements: Sequence[html.HtmlElement]) -> Iterable[html.HtmlElement]:
-    """The <figure> elements; or else the boxes with an image and a caption; or else the images themselves."""
+    """Return the <figure> elements, or else the boxes with an image and a caption, or else the images themselves."""
     if figures := [element for element in elements if element.tag == "figure"]:
         return figures
     captions = (element for element in elements if "aption" in (element.get("class") or ""))
@@ -167,7 +170,7 @@ def _box_with_image(caption: html.HtmlElement) -> html.HtmlElement | None:
 
 
 def _is_decoration(image: html.HtmlElement) -> bool:
-    """Whether an image is an avatar, an icon, or invisible."""
+    """Return whether an image is an avatar, an icon, or invisible."""
     if image.get("itemprop") == "image" and is_portrait_or_logo(image):
         return True
     parent = image.getparent()
@@ -196,7 +199,7 @@ def _media_in_figure(figure: html.HtmlElement, base: str) -> Iterator[Media]:
 
 
 def _source_url(element: html.HtmlElement) -> str:
-    """The URL of an image or video: what a script would load, or else what the element or its <source> shows."""
+    """Return the URL of an image or video: the one a script would load, or else the element's or its <source>'s."""
     lazy = [value for name, value in element.attrib.items() if LAZY_ATTRIBUTE.fullmatch(name)]
     other_files = (value for value in element.attrib.values() if "/" in value and IMAGE_FILE.fullmatch(value))
     values = chain(lazy, (element.get("srcset"), element.get("src")), other_files)
@@ -214,7 +217,7 @@ def _source_elements(element: html.HtmlElement) -> Iterator[html.HtmlElement]:
 
 
 def _widest_url(value: str | None) -> str:
-    """The URL of the widest image in a srcset, or the value itself if it is a single URL."""
+    """Return the URL of the widest image in a srcset, or the value itself if it is a single URL."""
     url = (value or "").strip()
     if entries := SRCSET_ENTRY.findall(url):
         url = max(entries, key=lambda entry: float(entry[1].strip(".") or 0))[0]

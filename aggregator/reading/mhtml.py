@@ -18,7 +18,7 @@ class MhtmlPage:
 
 
 def parse_mhtml(file: bytes) -> MhtmlPage | None:
-    """The first HTML part. None if the file is not MHTML or has no such part."""
+    """Return the first HTML part of an MHTML file, or None if the file is not MHTML or has no such part."""
     headers = _HEADERS.match(file[:8192].lstrip())
     if not headers or not _MULTIPART_RELATED.search(headers[0]):
         return None

@@ -47,13 +47,13 @@ class PageOutline:
         return max(self.text_start, self.headline_at + MIN_HEADER_ELEMENTS)
 
     def is_outside(self, element: html.HtmlElement) -> bool:
-        """Whether an element is in navigation, comments, a teaser, a caption or a quotation."""
+        """Return whether an element is in navigation, comments, a teaser, a caption or a quotation."""
         if element.tag in QUOTATION_TAGS or next(element.iterancestors(*QUOTATION_TAGS), None) is not None:
             return True
         return is_outside_story(element, self.header_elements, self._outside_cache) or self.is_card(element)
 
     def is_card(self, element: html.HtmlElement) -> bool:
-        """Whether an element is in a teaser card: a small box in which it follows a linked headline."""
+        """Return whether an element is in a teaser card: a small box in which it follows a linked headline."""
         box = element
         for ancestor in islice(element.iterancestors(), MAX_CARD_DEPTH):
             if ancestor in self.header_elements or not short_text(ancestor, MAX_CARD_CHARS):
@@ -68,7 +68,10 @@ class PageOutline:
 
 @cached_per_page
 def page_outline(reading: Reading) -> PageOutline:
-    """The outline of a page, computed once."""
+    """Return the outline of a page: its elements in order, and where its header, headline and text start.
+
+    It is computed once for each page.
+    """
     headline, elements = find_headline(reading), list(reading.body.iter())
     positions = {element: index for index, element in enumerate(elements)}
     if headline is None or headline not in positions:

@@ -27,7 +27,7 @@ POST_SIGNATURE = re.compile(r"(?:[—–]|An? \w+ (?:shared|posted) by)\s*(.{0,8
 
 
 def extract_extra_text(reading: Reading, body: str, last_element: html.HtmlElement | None) -> str:
-    """The paragraphs of the story's embedded posts and gallery captions that are not in *body*.
+    """Return the paragraphs of the story's embedded posts and gallery captions that are not in *body*, as one text.
 
     last_element: where the body ends in the tree; None if it was not found there.
     """
@@ -43,7 +43,7 @@ def extract_extra_text(reading: Reading, body: str, last_element: html.HtmlEleme
 
 
 def _find_story_container(outline: PageOutline, last_element: html.HtmlElement | None) -> html.HtmlElement | None:
-    """The <article> with the headline and the body, or else the innermost element with both."""
+    """Return the <article> that has the headline and the body, else the innermost element with both, or else None."""
     anchors = [element for element in (outline.headline, last_element) if element is not None]
     if not anchors:
         return None
@@ -53,7 +53,7 @@ def _find_story_container(outline: PageOutline, last_element: html.HtmlElement |
 
 
 def _post_lines(container: html.HtmlElement, outline: PageOutline) -> Iterator[str]:
-    """The text of each embedded post, and the name of who posted it."""
+    """Yield the lines of each embedded social media post, and the name of whoever posted it."""
     for quote in container.iter("blockquote"):
         if not POST_CLASS.search(quote.get("class", "")) or is_outside_story(quote, outline.header_elements):
             continue
@@ -68,7 +68,7 @@ def _post_lines(container: html.HtmlElement, outline: PageOutline) -> Iterator[s
 
 
 def _gallery_captions(container: html.HtmlElement, outline: PageOutline, body: str) -> list[str]:
-    """The captions in the story's galleries; all its captions if they have more text than the body."""
+    """Return the captions in the story's galleries, or all its captions if they have more text than the body."""
     elements = _caption_elements(outline, container)
     if len(elements) < MIN_GALLERY_CAPTIONS:
         return []
@@ -88,7 +88,7 @@ def _gallery_captions(container: html.HtmlElement, outline: PageOutline, body: s
 
 
 def _caption_elements(outline: PageOutline, container: html.HtmlElement) -> list[html.HtmlElement]:
-    """The captions after the headline, without those that only wrap an image and its caption."""
+    """Return the caption elements after the headline, without those that only wrap an image and its caption."""
     captions: dict[html.HtmlElement, None] = {}
     for element in container.iter("figcaption", "div", "p", "span"):
         if element.tag != "figcaption" and "aption" not in element.get("class", ""):
@@ -101,7 +101,7 @@ def _caption_elements(outline: PageOutline, container: html.HtmlElement) -> list
 
 
 def _is_teaser(caption: html.HtmlElement, ancestors: Sequence[html.HtmlElement], outline: PageOutline) -> bool:
-    """Whether a caption belongs to a link or to a list of other stories."""
+    """Return whether a caption belongs to a link or to a list of other stories."""
     if any(ancestor.tag == "a" for ancestor in ancestors):
         return True
     # A carousel is as often the story's own gallery as a list of other stories.
@@ -111,7 +111,7 @@ def _is_teaser(caption: html.HtmlElement, ancestors: Sequence[html.HtmlElement],
 
 
 def _caption_lines(caption: html.HtmlElement) -> Iterable[str]:
-    """The lines of a caption, without links, buttons and photo credits."""
+    """Return the lines of a caption, without links, buttons and photo credits."""
     blocks = [block for block in text_blocks(caption) if block.link_density < TEASER_LINK_DENSITY]
     if blocks or caption.find(".//a") is not None:
         lines = [separate_credit(block.text)[0] for block in blocks]

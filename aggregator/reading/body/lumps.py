@@ -39,6 +39,6 @@ def _as_paragraph(text: str, lump: Block) -> list[Block]:
 
 
 def _may_be_extract(block: Block, lump: Block) -> bool:
-    """Whether the markup suggests that a block repeats a part of a real paragraph, as a pull quote or a key point."""
+    """Return whether the markup suggests that a block repeats part of a paragraph, as a pull quote or a key point."""
     own_nodes = set(block.node.path()) - set(lump.node.path())
     return any(node.tag in ("blockquote", "li") for node in own_nodes)

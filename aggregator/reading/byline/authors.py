@@ -43,7 +43,7 @@ TURKISH_LETTERS = frozenset("İĞŞığş")
 
 @lru_cache(maxsize=1000)  # several sources give the same line
 def parse_names(line: str) -> tuple[str, ...]:
-    """The people in an author line, in order. If there are none, its agencies and news desks.
+    """Return the people in an author line, in order, or its agencies and news desks if it has no people.
 
     Job titles, degrees, e-mail addresses, handles, dates, places and the outlet after "for" are left out.
     """
@@ -58,7 +58,7 @@ def parse_names(line: str) -> tuple[str, ...]:
 
 
 def is_job(text: str) -> bool:
-    """Whether a text contains a job title."""
+    """Return whether a text contains a job title."""
     words = [word.removesuffix("s").removesuffix("in") for word in WORD.findall(text.lower())]
     return not JOBS.isdisjoint(words) or any(word.endswith(("leiter", "sprecher")) for word in words)
 
@@ -108,12 +108,12 @@ def _may_be_coauthor(name: str) -> bool:
 
 
 def _may_be_given_name(text: str) -> bool:
-    """Whether the first word can be a given name, even if it is also an ordinary word."""
+    """Return whether the first word can be a given name, even if it is also an ordinary word."""
     return text != "" and shipped_vocabulary().may_be_given(fold.key(text.split()[0]))
 
 
 def _parse_inverted(part: str) -> tuple[str, ...]:
-    """The names of a text of the form "Last, First; Last, First". Empty for any other text."""
+    """Parse a text of the form "Last, First; Last, First" into "First Last" names. Any other text gives none."""
     names = []
     for entry in re.split(r"\s*(?:;|\s&\s)\s*", part.strip()):
         match = LAST_COMMA_FIRST.fullmatch(entry)
@@ -126,7 +126,7 @@ def _parse_inverted(part: str) -> tuple[str, ...]:
 
 
 def _is_simple_name(text: str) -> bool:
-    """Whether a text is just a given name and a surname. Most are, and need no further parsing."""
+    """Return whether a text is just a given name and a surname. Most are, and need no further parsing."""
     first, _, last = text.partition(" ")
     if not (first.isalpha() and last.isalpha() and text.istitle() and has_given_name(text)):
         return False
@@ -135,7 +135,7 @@ def _is_simple_name(text: str) -> bool:
 
 
 def _clean_name(piece: str) -> str:
-    """The name in a piece of a line; empty if there is none."""
+    """Return the name in a piece of an author line without labels and job titles, or "" if there is none."""
     if _is_simple_name(piece):
         return piece
     text = AUTHOR_LABEL.sub("", piece.strip(" \t:;,.&-–—|*\"“”'’()[]"))
@@ -166,13 +166,16 @@ def _is_non_name_word(word: str) -> bool:
 
 
 def _is_last_surname(words: Sequence[str], index: int) -> bool:
-    """Whether an ordinary word ends a name, as "King" does. With more words after it, it may begin a description."""
+    """Return whether the word at this index is the last one and is a surname that is also a word, such as "King".
+
+    With more words after it, such a word may begin a description instead.
+    """
     word = words[index]
     return index == len(words) - 1 and not word.islower() and word.lower() in SURNAMES
 
 
 def _find_name_start(words: Sequence[str]) -> int:
-    """The index after a prefix such as "Senior Editor"; 0 if there is none."""
+    """Return the index of the word at which the name starts after a prefix such as "Senior Editor", or else 0."""
     if not words or fold.key(words[0]) in shipped_vocabulary().given:
         return 0
     has_prefix = False
@@ -185,7 +188,7 @@ def _find_name_start(words: Sequence[str]) -> int:
 
 
 def _find_name_end(words: Sequence[str], start: int) -> int:
-    """The index at which a job title, an outlet or a bio follows the name."""
+    """Return the index at which a job title, an outlet or a bio follows the name, or else the number of words."""
     for index in range(start + 1, len(words)):
         word, previous, name = words[index], words[index - 1], " ".join(words[start:index])
         if word in PARTICLES or is_common_words(name):

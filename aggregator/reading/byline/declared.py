@@ -27,7 +27,10 @@ PROFILE_URL = re.compile(
 
 
 def declared_bylines(reading: Reading) -> Iterator[BylineCandidate]:
-    """One candidate for each source of metadata. Where the author is a URL, the name is taken from its path."""
+    """Yield one byline candidate for each source of the page's metadata.
+
+    Where the author is a URL, the name is taken from its path.
+    """
     by_source: defaultdict[tuple[str, float], list[str]] = defaultdict(list)
     for author in reading.structured.authors:
         if "://" in author.value or author.value.startswith("/"):
@@ -42,7 +45,10 @@ def declared_bylines(reading: Reading) -> Iterator[BylineCandidate]:
 
 
 def parse_declared_names(value: str, sites: frozenset[str]) -> tuple[str, ...]:
-    """The names in a declared author. The site's own name is kept whole, and so is an agency that shares its line."""
+    """Return the names in an author that the page's metadata declares.
+
+    The site's own name is kept whole, and so is an agency that shares its line.
+    """
     value = titles.strip_site_name(value, sites)
     if is_staff_credit(value) or comparison_key(value) in sites:
         return () if is_company(value) else (value,)
@@ -55,7 +61,7 @@ def parse_declared_names(value: str, sites: frozenset[str]) -> tuple[str, ...]:
 
 
 def site_owner_bylines(reading: Reading) -> Iterator[BylineCandidate]:
-    """The owner of a personal site, whose name is in the site's name, host or copyright notice.
+    """Yield a byline candidate for a personal site's owner, found in the site's name, host or copyright notice.
 
     A fan site looks the same, so a person whom the headline or the text names is not the owner.
     """

@@ -24,7 +24,7 @@ shipped_vocabulary = cache(load_vocabulary)
 
 
 def is_organisation(name: str) -> bool:
-    """Whether a name is that of an agency, a news desk or a company."""
+    """Return whether a name is that of an agency, a news desk or a company."""
     words = WORD.findall(name.lower())
     may_start_with_agency = len(words) == 1 or (
         name[:2].isupper() and not name.isupper()
@@ -35,24 +35,27 @@ def is_organisation(name: str) -> bool:
 
 
 def is_company(name: str) -> bool:
-    """Whether a name ends in a legal form such as "Ltd". Such a company owns or built the site, and is no author."""
+    """Return whether a name ends in a legal form such as "Ltd".
+
+    Such a company owns or built the site, and is not an author.
+    """
     return any(part.strip() and comparison_key(part.split()[-1]) in LEGAL_FORMS for part in name.split(","))
 
 
 @lru_cache(maxsize=10_000)
 def has_given_name(name: str) -> bool:
-    """Whether the first word is a given name."""
+    """Return whether the first word of a name is a known given name."""
     return shipped_vocabulary().is_given(fold.key(name.partition(" ")[0]).partition(" ")[0])
 
 
 def is_common_words(name: str) -> bool:
-    """Whether the first and the last word are ordinary words, as in "Related Resources"."""
+    """Return whether the first and the last word of a name are ordinary words, as in "Related Resources"."""
     words = fold.key(name).split()
     return not has_given_name(name) and all(map(shipped_vocabulary().is_ordinary, (*words[:1], *words[-1:])))
 
 
 def is_placeholder(name: str) -> bool:
-    """Whether a name is a single ordinary word ("Home"), or what a template prints without one ("{{ author }}")."""
+    """Return whether a name is a single ordinary word ("Home") or a template's placeholder ("{{ author }}")."""
     words = name.lower().replace(".", "").split()
     if len(words) == 1 and not has_given_name(name) and shipped_vocabulary().is_ordinary(fold.key(name)):
         return True
@@ -61,20 +64,20 @@ def is_placeholder(name: str) -> bool:
 
 
 def is_staff_credit(line: str) -> bool:
-    """Whether a line only credits the site's own staff: "Staff", "Our Editors", "Redaktion"."""
+    """Return whether a line only credits the site's own staff: "Staff", "Our Editors", "Redaktion"."""
     words = set(line.lower().split())
     return words <= STAFF_WORDS and not words.isdisjoint(ORGANISATION_WORDS | {"anonymous", "editor"})
 
 
 def has_sentence_words(text: str) -> bool:
-    """Whether a text has a possessive, or a word that is typical of sentences and buttons."""
+    """Return whether a text has a possessive, or a word that is typical of sentences and buttons."""
     has_possessive = any(word.endswith(("'s", "’s")) for word in text.split())
     return has_possessive or not SENTENCE_WORDS.isdisjoint(WORD.findall(text.lower()))
 
 
 @lru_cache(maxsize=1000)
 def is_person(name: str) -> bool:
-    """Whether a name looks like a person's: two to five capitalised words, or two to six CJK characters."""
+    """Return whether a name looks like a person's: two to five capitalised words, or two to six CJK characters."""
     if is_organisation(name) or has_sentence_words(name) or any(map(str.isdigit, name)) or set(name) & set("!?:&/|"):
         return False
     has_case = name.upper() != name.lower()

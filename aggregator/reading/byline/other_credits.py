@@ -13,7 +13,10 @@ SECOND_WORK = re.compile(r"(?i:words|text|story|written) (?:and|&) $")
 
 
 def remove_other_credits(reading: Reading, names: tuple[str, ...]) -> tuple[str, ...]:
-    """Of several names, drop those with another credit. The first is the writer's, who may have taken photos too."""
+    """Remove the names that the header credits with other work than writing, such as photos or styling.
+
+    The first name is always kept. It is the writer's, who may have taken photos too.
+    """
     if len(names) < 2:
         return names
     first, *others = names
@@ -21,7 +24,7 @@ def remove_other_credits(reading: Reading, names: tuple[str, ...]) -> tuple[str,
 
 
 def has_only_other_credit(reading: Reading, name: str) -> bool:
-    """Whether the header names a person, and each time for other work than the writing."""
+    """Return whether the header names a person, but only ever for other work than writing, such as photos."""
     text = _header_text(reading)
     labels = _find_labels(reading, OTHER_WORK, name)
     is_writer_too = any(SECOND_WORK.search(text, 0, label.start()) for label in labels)
@@ -29,7 +32,7 @@ def has_only_other_credit(reading: Reading, name: str) -> bool:
 
 
 def is_credited_as_writer(reading: Reading, name: str) -> bool:
-    """Whether a label such as "Words by" or "By" precedes a name in the header."""
+    """Return whether a label such as "Words by" or "By" precedes a name in the header."""
     has_label = _find_labels(reading, WRITING, name) or _find_labels(reading, BARE_BY, name)
     return bool(has_label) and not has_only_other_credit(reading, name)
 

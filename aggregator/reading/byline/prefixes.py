@@ -130,7 +130,10 @@ def _cut_after_names(part: str) -> str:
 
 
 def _is_part_of_name(words: list[str], index: int) -> bool:
-    """Whether the weekday at this index is a name, as in "Sunday Okwuosa" and "Ada Friday", and starts no date."""
+    """Return whether the weekday at this index is part of a name, as in "Ada Friday", and not of a date.
+
+    It may also be the first name, as in "Sunday Okwuosa".
+    """
     following = " ".join(words[index + 1 : index + 3])
     if DAY_AFTER_WEEKDAY.match(following):
         return False

@@ -15,7 +15,10 @@ MAX_URL_CHARS = 2000
 
 
 def find_profile_urls(reading: Reading, names: Collection[str]) -> Mapping[str, str]:
-    """The profile URL of each author who has one on the story's site. A declared URL wins over a link."""
+    """Return the URL of each author's profile page on the story's site, by name.
+
+    Authors without one are left out. A URL in the metadata is preferred to a link.
+    """
     page_url = reading.page.url
     if not names or "://" not in page_url:
         return {}
@@ -40,7 +43,7 @@ def _declared_profiles(reading: Reading) -> Iterator[tuple[str, str]]:
 
 
 def _linked_profiles(reading: Reading, name_keys: Collection[str]) -> Iterator[tuple[str, str]]:
-    """The name key and href of each link to an author's page whose text is one of the names."""
+    """Yield the name key and href of each link to an author's page whose text is one of the names."""
     initials = {key[:1] for key in name_keys}  # rules out most links cheaply
     for link in reading.tree.iter("a"):
         text = (link.text_content() if len(link) else link.text or "").lstrip()

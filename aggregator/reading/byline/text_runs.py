@@ -43,8 +43,9 @@ class BylineCandidate:
 
 
 def collect_runs(elements: Sequence[html.HtmlElement], start: int, *, is_far: bool = False) -> list[TextRun]:
-    """The short texts of these elements, in reading order. start: the index of the first element on the page.
+    """Return the short texts of these elements, in reading order.
 
+    start: the index of the first element on the page.
     is_far: the elements are far from the headline. Then only texts with a label or a given name are returned.
     """
     runs: list[tuple[float, int, TextRun]] = []
@@ -63,7 +64,10 @@ def collect_runs(elements: Sequence[html.HtmlElement], start: int, *, is_far: bo
 
 
 def may_be_byline(text: str, hints: frozenset[str] = LABEL_HINTS) -> bool:
-    """Whether a text starts with a bullet or has one of the hint words. Parsing it takes fifty times as long."""
+    """Return whether a text starts with a bullet or has one of the hint words, and so may be a byline.
+
+    This is a quick check. Parsing the text takes fifty times as long.
+    """
     start = text[:MAX_NAMES_CHARS]
     if start[0] in BULLETS or not CJK_LABEL_ENDS.isdisjoint(start):
         return True

@@ -12,10 +12,10 @@ def _read(file: str) -> dict[str, tuple[str, ...]]:
 
 
 def word_set(file: str, section: str) -> frozenset[str]:
-    """The words of one section of a file in this folder."""
+    """Return the words of one section of a file in this folder."""
     return frozenset(_read(file)[section])
 
 
 def any_of(file: str, section: str) -> str:
-    """A non-capturing group that matches any entry of a section of regular expressions."""
+    """Return a non-capturing regex group that matches any of the patterns in one section of a data file."""
     return f"(?:{'|'.join(_read(file)[section])})"

@@ -97,13 +97,16 @@ class _DateInText(NamedTuple):
 
 
 def dates_in_url(url: str, confidence: float) -> Iterator[DateLine]:
-    """The days in a URL's path."""
+    """Yield the dates in a URL's path."""
     for match in DATE_IN_URL.finditer(url):
         yield DateLine("-".join(match.group(1, 3, 4)), "url", confidence)
 
 
 def dates_in_scripts(markup: str) -> Iterator[DateLine]:
-    """The publication date in a page's scripts. Nothing if they have several days, which are those of other stories."""
+    """Yield the publication date that a page's scripts contain.
+
+    If they contain different days, yield nothing, because those are the dates of other stories.
+    """
     values = (match[1] for match in DATE_IN_SCRIPT.finditer(markup))
     first = next(values, "")
     if first and all(other[:10] == first[:10] for other in values):
@@ -111,7 +114,7 @@ def dates_in_scripts(markup: str) -> Iterator[DateLine]:
 
 
 def printed_dates(outline: PageOutline, start: int, end: int) -> Iterator[DateLine]:
-    """The dates in `outline.elements[start:end]`, except those in sentences, captions, comments and teasers."""
+    """Yield the dates in `outline.elements[start:end]`, except those in sentences, captions, comments and teasers."""
     for index, element in enumerate(outline.elements[start:end], start):
         is_in_header = outline.headline_at <= index < outline.text_start
         for holder, text in texts_with_dates(element, is_in_header):
@@ -122,7 +125,7 @@ def printed_dates(outline: PageOutline, start: int, end: int) -> Iterator[DateLi
 
 
 def texts_with_dates(element: html.HtmlElement, is_in_header: bool) -> Iterator[tuple[html.HtmlElement, str]]:
-    """The element's text and tail if they may have a date, each with the element that contains it."""
+    """Yield the element's text and tail if they may have a date, each with the element that contains it."""
     text, tail = element.text or "", element.tail or ""
     may_be_script_filled = is_in_header or not (text or len(element))
     has_date = _may_have_date(text, is_in_header) or (
@@ -167,7 +170,7 @@ def _to_dateline(date: _DateInText, holder: html.HtmlElement, index: int, outlin
 
 
 def _is_marked_as_post_date(holder: html.HtmlElement) -> bool:
-    """Whether an element, or the small one around it, has a name such as "post-date"."""
+    """Return whether an element, or its small parent, has a class, id or itemprop such as "post-date"."""
     parent = holder.getparent()
     elements = (holder, parent) if short_text(parent, MAX_LINE_CHARS) else (holder,)
     names = (element.get(name, "") for element in elements for name in ("class", "id", "itemprop"))
@@ -175,7 +178,10 @@ def _is_marked_as_post_date(holder: html.HtmlElement) -> bool:
 
 
 def _dates_in_text(element: html.HtmlElement, holder: html.HtmlElement, text: str) -> Iterator[_DateInText]:
-    """The dates in the text or tail of *element*, or in its attributes. holder: the element that contains the text."""
+    """Yield the dates in the text or tail of *element*, or in its attributes.
+
+    holder: the element that contains the text.
+    """
     parent = holder.getparent()
     names = (str(node.get(name)) for node in (holder, parent) for name in ("class", "id", "itemprop", "property"))
     markup = " ".join((*names, holder.tag, *holder.keys()))
@@ -212,7 +218,10 @@ def _dates_in_text(element: html.HtmlElement, holder: html.HtmlElement, text: st
 
 
 def _is_lone_time(element: html.HtmlElement) -> bool:
-    """Whether an element is a <time> beside the <h1>, with no words around it. Any other may date a concert."""
+    """Return whether an element is a <time> beside the <h1>, with no words around it.
+
+    Any other <time> may give the date of something else, such as a concert.
+    """
     parent = element.getparent()
     if element.tag != "time" or parent.find("h1") is None:
         return False
@@ -222,7 +231,7 @@ def _is_lone_time(element: html.HtmlElement) -> bool:
 
 
 def _is_stale(attribute: str, text: str) -> bool:
-    """Whether an ISO date in an attribute is years away from the date that its element prints."""
+    """Return whether an ISO date in an attribute is years away from the date that its element prints."""
     attribute_year = re.match(r"\s*(\d{4})-", attribute)
     printed_years = re.findall(r"(?<!\d)(?:19|20)\d\d(?!\d)", text)
     if attribute_year is None or not printed_years or UPDATED_LABEL.search(text):
@@ -231,7 +240,7 @@ def _is_stale(attribute: str, text: str) -> bool:
 
 
 def _preceding_text(element: html.HtmlElement, holder: html.HtmlElement) -> str:
-    """The words before a text, back to the last digit. They may be its label."""
+    """Return the words before a text, back to the last digit, which may be the label of its date."""
     text = "" if holder is element else short_text(element, MAX_DATE_CHARS)
     for sibling in islice(element.itersiblings(preceding=True), 2):
         text = f"{short_text(sibling, MAX_DATE_CHARS)} {sibling.tail or ''} {text}"
@@ -239,7 +248,7 @@ def _preceding_text(element: html.HtmlElement, holder: html.HtmlElement) -> str:
 
 
 def _is_of_other_story(element: html.HtmlElement) -> bool:
-    """Whether an element is in comments, an <aside> or a list of other stories."""
+    """Return whether an element is in comments, an <aside> or a list of other stories."""
     path = (node for node in (element, *element.iterancestors()) if node.tag not in ("body", "html"))
     return any(
         node.tag == "aside" or OTHER_STORIES_CLASS.search(f"{node.get('class')} {node.get('id')}") for node in path
@@ -247,7 +256,10 @@ def _is_of_other_story(element: html.HtmlElement) -> bool:
 
 
 def _is_caption(element: html.HtmlElement, is_sole: bool) -> bool:
-    """Whether an element with a date is an image's caption. is_sole: nothing but a label is beside the date."""
+    """Return whether an element with a date is an image's caption.
+
+    is_sole: nothing but a label is beside the date.
+    """
     for node in (element, *element.iterancestors()):
         if node.tag == "figure":
             return True

@@ -19,9 +19,11 @@ PRICE = re.compile(rf"[{CURRENCIES}]\d{{1,4}}(?:\.\d\d)?\b(?![,.]\d| ?[mb]illion
 
 
 def is_shop_post(reading: Reading, body: str, lines: Sequence[str] = ()) -> bool:
-    """Whether a disclosure was removed from the start of the body, or it has prices and several affiliate links.
+    """Return whether a story is a shopping post, whose outlet earns a commission on its links.
 
-    lines: those of the body before it was cleaned.
+    It is one if a disclosure was removed from the start of the body, or if it has prices and several affiliate
+    links.
+    lines: the lines of the body before it was cleaned.
     """
     if any(map(discloses_commission, takewhile(lambda line: line not in body, lines[:MAX_PREFACE_LINES]))):
         return True

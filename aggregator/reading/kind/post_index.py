@@ -22,7 +22,10 @@ LIVE_OR_ROUND_UP = re.compile(r"\blive|\bround[- ]?up\b", re.I)  # each of their
 
 
 def is_post_index(reading: Reading, title: str, body: str) -> bool:
-    """Whether a page has neither a headline nor a printed date of its own, and its text is that of other pages."""
+    """Return whether a page is an index of posts, whose text consists mostly of excerpts from other pages.
+
+    Such a page has neither a headline nor a printed date of its own.
+    """
     if count_words(title) > MAX_TITLE_WORDS or LIVE_OR_ROUND_UP.search(title):
         return False
     teasers = _find_teasers(reading)
@@ -54,9 +57,9 @@ def _find_teasers(reading: Reading) -> list[html.HtmlElement]:
 
 
 def _leads_to_post(box: html.HtmlElement, heading: html.HtmlElement, page_url: str) -> bool:
-    """Whether a link in a box leads to another page of the site, and stands for the whole box.
+    """Return whether a box has a link that stands for the whole box and leads to another page of the site.
 
-    It has the heading as its text or label, or it is empty, because a style sheet stretches it over the box.
+    Such a link has the heading as its text or label, or is empty because a style sheet stretches it over the box.
     """
     headline = comparison_key(heading.text_content())
     page = urlsplit(page_url)

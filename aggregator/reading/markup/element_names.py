@@ -40,10 +40,10 @@ CAMEL_CASE_BOUNDARY = re.compile("(?<=[a-z])(?=[A-Z])")
 
 
 def boilerplate_name(element: html.HtmlElement, headline: html.HtmlElement | None = None) -> str:
-    """Why an element is boilerplate: the matching class word or role, or "hidden". Empty if it isn't.
+    """Return the class word or role that marks an element as boilerplate, or "hidden", or else an empty string.
 
-    NEVER_STORY means that it can't be the story, however much text it holds.
-    headline: that of the page. Without it, any <h1> in the element may be the headline.
+    The result NEVER_STORY means that the element can't be the story, however much text it holds.
+    headline: the page's headline. Without it, any <h1> in the element may be the headline.
     """
     tag = str(element.tag)
     if tag in NEVER_BOILERPLATE_TAGS:
@@ -69,7 +69,10 @@ def boilerplate_name(element: html.HtmlElement, headline: html.HtmlElement | Non
 
 
 def _may_have_headline(box: html.HtmlElement, headline: html.HtmlElement | None) -> bool:
-    """Whether a box has the headline, or repeats it. A dialog or an appended story has an <h1> of its own."""
+    """Return whether a box contains the headline or repeats it. If the headline is unknown, any <h1> counts.
+
+    An <h1> alone proves little, because a dialog or an appended story has one of its own.
+    """
     if headline is None:
         return box.find(".//h1") is not None
     headline_key = comparison_key(headline.text_content())
@@ -85,7 +88,7 @@ def _name_by_attributes(attributes: dict[str, str]) -> str:
 
 
 def is_heading_anchor(element: html.HtmlElement, element_id: str) -> bool:
-    """Whether an id was generated from a heading's text, and so says nothing about the element's purpose."""
+    """Return whether an id was generated from a heading's text, and so says nothing about the element's purpose."""
     if element.tag in HEADINGS:
         return True
     words = element_id.count("-") + element_id.count("_") + 1
@@ -96,22 +99,22 @@ def is_heading_anchor(element: html.HtmlElement, element_id: str) -> bool:
 
 
 def is_marked_as_sidebar(element: html.HtmlElement) -> bool:
-    """Whether the class, id or role of an element marks it as a sidebar or a list of other stories."""
+    """Return whether the class, id or role of an element marks it as a sidebar or a list of other stories."""
     return element.get("role") == "complementary" or bool(SIDEBAR_CLASS.search(_class_and_id(element)))
 
 
 def is_named_as_layout(element: html.HtmlElement) -> bool:
-    """Whether the id or a class of an element is a word such as "container"."""
+    """Return whether the id or a class of an element is a layout word such as "container"."""
     return not LAYOUT_NAMES.isdisjoint(_class_and_id(element).split())
 
 
 def is_marked_as_story(element: html.HtmlElement) -> bool:
-    """Whether an element is an <article>, or has a class or id such as "entry-content"."""
+    """Return whether an element is an <article>, or has a class or id such as "entry-content"."""
     return element.tag == "article" or bool(STORY_CLASS.search(_class_and_id(element)))
 
 
 def is_marked_as_standfirst(element: html.HtmlElement) -> bool:
-    """Whether the class or id of an element marks it as the summary between the headline and the text."""
+    """Return whether the class or id of an element marks it as the summary between the headline and the text."""
     return bool(STANDFIRST_CLASS.search(_class_and_id(element)))
 
 
@@ -120,9 +123,10 @@ def is_outside_story(
     story: Container[html.HtmlElement] = (),
     cache: dict[html.HtmlElement, bool] | None = None,
 ) -> bool:
-    """Whether an element is in comments, a list of other stories, a sidebar or the navigation.
+    """Return whether an element is in comments, a list of other stories, a sidebar or the navigation.
 
-    story: elements that belong to the story whatever their class ("with-sidebar"). cache: earlier results on this page.
+    story: elements that belong to the story whatever their class is ("with-sidebar").
+    cache: earlier results for this page.
     """
     if cache is None:
         cache = {}
@@ -149,7 +153,7 @@ def _class_and_id(element: html.HtmlElement) -> str:
 
 @lru_cache(maxsize=20_000)
 def _classify(classes: str, element_id: str) -> tuple[str, bool]:
-    """The first boilerplate word in the classes and id, and whether the element can never be the story."""
+    """Return the first boilerplate word in the classes and id, and whether the element can never be the story."""
     classes, element_id = _to_kebab_case(classes), _to_kebab_case(element_id)
     words = f"{classes} {element_id}".split()
     for name, _ in map(_match_word, words):
@@ -166,6 +170,6 @@ def _to_kebab_case(name: str) -> str:
 
 @lru_cache(maxsize=50_000)
 def _match_word(word: str) -> tuple[str, bool]:
-    """The boilerplate part of one class or id, and whether it marks content that is unrelated to the story."""
+    """Return the boilerplate part of one class or id, and whether it marks content unrelated to the story."""
     match = BOILERPLATE_CLASS.search(word)
     return (match[0], match["unrelated"] is not None) if match else ("", False)

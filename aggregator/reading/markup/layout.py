@@ -100,7 +100,7 @@ def _paragraph_chars(element: html.HtmlElement) -> int:
 
 
 def split_preformatted(tree: html.HtmlElement) -> None:
-    """If most of the page is one <pre>, replace its text with paragraphs."""
+    """Replace the text of a <pre> with paragraphs, if that one element makes up most of the page."""
     pre = next(tree.iter("pre"), None)
     if pre is None or len(pre) > 0:
         return

@@ -10,7 +10,7 @@ BLANK_LINES = re.compile(r"\n[ \t]*(?:\n[ \t]*)+")
 
 
 def text_to_html(text: str) -> str:
-    """One escaped <p> for each paragraph."""
+    """Convert plain text to HTML, with one escaped <p> for each paragraph."""
     return "".join(f"<p>{escape(paragraph, quote=False)}</p>\n" for paragraph in split_paragraphs(text))
 
 
