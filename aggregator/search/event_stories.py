@@ -53,18 +53,18 @@ def in_order(stories: Sequence[Story]) -> list[Story]:
 
 
 def distinct_reports(stories: Iterable[Story]) -> list[Story]:
-    """One story for each text, however many sites print it: the original, or else one of its copies."""
+    """Return one story for each text, however many sites print it: the original, or else one of its copies."""
     originals_last = sorted(stories, key=lambda story: (not story.duplicate_of, story.id))
     return list({story.duplicate_of or story.id: story for story in originals_last}.values())
 
 
 def count_outlets(stories: Iterable[Story]) -> int:
-    """The number of outlets that have a report of their own."""
+    """Count the outlets that have a report of their own, rather than a copy of another's."""
     return len({story.site for story in distinct_reports(stories)})
 
 
 def group_by_event(stories: Iterable[Story]) -> dict[str, list[Story]]:
-    """The stories by the id of their event, in their order."""
+    """Group the stories by the id of their event, keeping their order."""
     events: dict[str, list[Story]] = {}
     for story in stories:
         events.setdefault(story.event_id, []).append(story)

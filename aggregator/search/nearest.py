@@ -51,7 +51,7 @@ class NearMatches:
 
 
 def find_near_matches(index: Index, search: Search) -> NearMatches | None:
-    """The hits of the first weaker query that has any, for a search that found nothing. None if none has."""
+    """Relax a search that found nothing, and return the hits of the first weaker query that has any, or None."""
     for weaker, lacks in _weaken(search.query):
         weaker_search = replace(search, query=weaker, limit=MAX_STORIES, after=None, facets=())
         response = index.search(weaker_search)
@@ -61,7 +61,10 @@ def find_near_matches(index: Index, search: Search) -> NearMatches | None:
 
 
 def _weaken(node: Node) -> Iterator[tuple[Node, str]]:
-    """Weaker queries, each with its key in _NOTES. Those that drop only one kind of condition come first."""
+    """Yield weaker versions of a query, each with its key in _NOTES.
+
+    Those that drop only one kind of condition come first.
+    """
     steps: tuple[tuple[tuple[str, ...], str], ...] = (
         ((PHRASES,), PHRASES),
         ((TIMES,), TIMES),
@@ -83,7 +86,7 @@ def _only_excludes(node: Node) -> bool:
 
 
 def _without(node: Node, dropped: Collection[str]) -> Node | None:
-    """The query without these conditions. None if nothing is left of it."""
+    """Return the query without these kinds of condition, or None if nothing is left of it."""
     match node:
         case And() | Or():
             return _weaken_parts(node, dropped)

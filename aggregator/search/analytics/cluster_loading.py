@@ -24,19 +24,19 @@ OVERFETCH_FACTOR = 3  # clusters read for each one requested: the largest are no
 
 
 def find_hottest(index: Index, query: Node, now: datetime, limit: int) -> tuple[Cluster, ...]:
-    """The clusters of the matching stories, hottest first, ties by id."""
+    """Return the hottest clusters of the matching stories, sorted by heat and then by id."""
     return rank_by_heat(
         (load_cluster(index, id, now) for id in find_largest(index, query, OVERFETCH_FACTOR * limit)), limit
     )
 
 
 def find_largest(index: Index, query: Node, limit: int) -> tuple[str, ...]:
-    """The ids of the clusters that most matching stories are in, most first."""
+    """Return the ids of the clusters with the most matching stories, the largest first."""
     return tuple(bucket.value for bucket in index.top_values(query, "cluster", limit, deduplicated=False))
 
 
 def recent_headlines(index: Index, now: datetime, limit: int) -> list[tuple[str, str]]:
-    """The id and first headline of the recent clusters with the most sites. Each has at least two."""
+    """Return the id and first headline of the recent clusters with the most sites. Each has at least two sites."""
     ids = [
         coverage.cluster for coverage in index.top_clusters(Between(now - RECENT, None), limit) if coverage.sites > 1
     ]
@@ -45,12 +45,15 @@ def recent_headlines(index: Index, now: datetime, limit: int) -> list[tuple[str,
 
 
 def rank_by_heat[T: Cluster](clusters: Iterable[T | None], limit: int) -> tuple[T, ...]:
-    """The clusters that are not None, hottest first, ties by id."""
+    """Return the *limit* hottest clusters, sorted by heat and then by id. Items that are None are skipped."""
     return tuple(sorted(filter(None, clusters), key=lambda event: (-event.heat, event.id))[:limit])
 
 
 def load_cluster(index: Index, id: str, now: datetime, shown: Story | None = None) -> Cluster | None:
-    """A cluster as it is at this time, or None if it has no stories. shown: the story whose headline stands for it."""
+    """Load a cluster as it is at this time, or return None if it has no stories.
+
+    shown: the story whose headline is used for the cluster.
+    """
     stories = read_cluster_stories(index, id)
     if not stories:
         return None
@@ -59,19 +62,22 @@ def load_cluster(index: Index, id: str, now: datetime, shown: Story | None = Non
 
 
 def read_cluster_stories(index: Index, id: str) -> list[Story]:
-    """The first MAX_STORIES stories of a cluster, oldest first."""
+    """Return the first MAX_STORIES stories of a cluster, oldest first."""
     return list(islice(index.scan(Exact("cluster", id)), MAX_STORIES))
 
 
 def with_headline(cluster: Cluster, shown: Story, stories: Sequence[Story]) -> Cluster:
-    """The cluster of these stories, under the headline of one of them."""
+    """Return a copy of the cluster with the headline and citation chosen for *shown*, which is one of its stories."""
     return replace(cluster, headline=shown.title, headline_id=shown.id, citation=choose_citation(stories, shown))
 
 
 def describe_cluster(
     id: str, stories: Sequence[Story], now: datetime, site_names: Mapping[str, str] | None = None
 ) -> Cluster:
-    """The cluster of these stories, which are in the order of their dates. site_names: those of the specs, by site."""
+    """Build the `Cluster` that describes these stories, which must be sorted by date.
+
+    site_names: the names that the specs give to their sites, by site.
+    """
     event = describe(id, map(member, stories), now)
     compared = stories[:MAX_COMPARED]
     if len(event.outlets) < 2 or not any(story.attributions or story.original_url for story in compared):
@@ -101,5 +107,5 @@ def regroup(index: Index, query: Node) -> tuple[int, int]:
 
 
 def member(story: Story) -> Member:
-    """A story as a member of a cluster."""
+    """Convert a story to a member of a cluster."""
     return Member.from_story(story)

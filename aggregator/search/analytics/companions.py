@@ -42,7 +42,7 @@ class Periods:
         return tuple(f"{start:{self.unit}}" for start in self.starts[:-1])
 
     def borders(self, clock: Clock) -> tuple[datetime, ...]:
-        """The first moment of each period, and the first moment after the last one."""
+        """Return the first moment of each period, and the first moment after the last one."""
         return tuple(clock.span(start)[0] for start in self.starts)
 
 
@@ -77,7 +77,10 @@ class CompanionReport:
 def find_companions(
     index: Index, people: Collection[str], clock: Clock, between: Between = EVER, limit: int = 20
 ) -> CompanionReport:
-    """Everybody who appears in a story with one of these people in this range. people: ids."""
+    """Return a report on who else appears in stories with one of these people in this time range.
+
+    people: their ids.
+    """
     query: Node = Or(tuple(Exact("celebrity", slug) for slug in people))
     if between.start or between.end:
         query = And((query, between))
@@ -90,7 +93,7 @@ def find_companions(
 
 
 def frequent_companions(report: CompanionReport) -> tuple[str, ...]:
-    """The ids of the companions who are frequent enough to resolve an ambiguous name."""
+    """Return the ids of the companions who are frequent enough to resolve an ambiguous name."""
     return tuple(
         companion.id
         for companion in report.companions
@@ -105,7 +108,7 @@ def _companion(bucket: ValueBucket, stories: int, totals: Sequence[int]) -> Comp
 
 
 def split_into_periods(between: Between, clock: Clock) -> Periods:
-    """The days of a short range, or the months of a long one."""
+    """Split a time range into days if it is short, or into months if it is long."""
     last = ((between.end or clock.now) - timedelta(microseconds=1)).astimezone(clock.zone).date()
     first = between.start.astimezone(clock.zone).date() if between.start else None
     if first and (last - first).days < MAX_DAILY_PERIODS:
@@ -118,10 +121,11 @@ def split_into_periods(between: Between, clock: Clock) -> Periods:
 
 
 def classify_trend(over: Sequence[int], totals: Sequence[int] = ()) -> Trend:
-    """Whether the second half of the periods has clearly more stories than the first half, or fewer.
+    """Return "rising", "falling" or "steady" by comparing the stories in the two halves of the periods.
 
-    totals: all stories of each period. With them, shares are compared, and each half has about half of the stories. So
-    nobody rises only because the index is young, or because the person is more in the news.
+    Only a clear difference counts as a trend.
+    totals: the number of all stories in each period. With them, shares are compared, and each half has about half
+    of the stories. So nobody rises only because the index is young, or because the person is more in the news.
     """
     if totals:
         return _classify_share(over, totals)

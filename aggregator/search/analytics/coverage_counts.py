@@ -9,7 +9,7 @@ from aggregator.utils.counts import pluralize
 
 
 def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterBucket]:
-    """How widely the events of these stories are covered, by cluster id."""
+    """Count the outlets and stories that cover the events of these stories, by cluster id."""
     clusters = {story.cluster for story in stories if story.cluster}
     if not clusters:
         return {}
@@ -18,7 +18,10 @@ def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterB
 
 
 def describe_other_coverage(coverage: ClusterBucket) -> str:
-    """Who else covers an event besides the story that is shown: "6 more outlets". Empty if nobody does."""
+    """Return a phrase such as "6 more outlets" for an event's coverage besides the story that is shown.
+
+    It is empty if there is no other coverage.
+    """
     if coverage.sites > 1:
         return pluralize(coverage.sites - 1, "more outlet")
     return pluralize(coverage.stories - 1, "more story", "more stories") if coverage.stories > 1 else ""

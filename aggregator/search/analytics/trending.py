@@ -49,11 +49,11 @@ def find_trending(
     query: Node = ALL_STORIES,
     is_listed: Callable[[str], bool] = lambda _: True,
 ) -> tuple[Trending, ...]:
-    """The celebrities whose number of stories is most surprising, among the matching stories.
+    """Return the celebrities whose number of matching stories is most surprisingly high, compared with their past.
 
     Only stories about a person count. Those that only name them, as in a list of credits, don't.
-    window: the time up to now. past: the time before it, with which they are compared. Time is measured in stories, not
-    in days: so nobody trends only because the index has grown, or was empty for a while.
+    window: the time up to now. past: the time before it, with which they are compared. Time is measured in stories,
+    not in days, so nobody trends only because the index has grown, or was empty for a while.
     is_listed: whether the person with an id may be returned; see `people.facts.is_listed`.
     """
     borders = (now - window - past, now - window, now)
@@ -75,11 +75,12 @@ def find_trending(
 
 
 def _rate(slug: str, stories: int, before: int, windows: float) -> Trending:
-    """windows: the number of stories in the past, divided by the number in the present window.
+    """Compute how many stories a person was expected to have, and how surprising the actual number is.
 
     The rate of a person's stories is estimated from the past, to which one window with one story is added. So two
-    stories of a newcomer surprise little, and twenty surprise much. The rate has a gamma distribution and the stories a
-    Poisson distribution, so their number now is negative binomial.
+    stories of a newcomer surprise little, and twenty surprise much. The rate has a gamma distribution and the
+    stories a Poisson distribution, so their number now is negative binomial.
+    windows: the number of stories in the past, divided by the number in the present window.
     """
     rate = (before + 1) / (windows + 1)
     chance = max(_tail_probability(stories, before + 1, windows + 1), MIN_PROBABILITY)
@@ -87,7 +88,10 @@ def _rate(slug: str, stories: int, before: int, windows: float) -> Trending:
 
 
 def _tail_probability(count: int, shape: int, windows: float) -> float:
-    """The probability of `count` or more stories, if `shape` came in this many windows. windows: at least 1."""
+    """Return the probability of `count` or more stories in one window, given `shape` stories in earlier windows.
+
+    windows: the number of those earlier windows, at least 1.
+    """
     log_stay, log_more = math.log(windows / (windows + 1)), -math.log(windows + 1)
     total, number = 0.0, count
     while True:

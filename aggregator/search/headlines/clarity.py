@@ -24,13 +24,16 @@ _SHOUT = re.compile(r"\b[A-Z]{4,}\b|!")
 
 
 def find_central(titles: Sequence[str]) -> list[int]:
-    """The positions of the titles that are about the event's news, and not a side matter."""
+    """Return the positions of the titles that are about the event's main news, and not a side matter."""
     return [position for position, value in enumerate(rate_centrality(titles)) if value >= MIN_UPDATE_CENTRALITY]
 
 
 @lru_cache(maxsize=CACHE_SIZE)
 def clarity(title: str) -> float:
-    """0 for a plain statement. Negative for teasing, reporting reactions, shouting, and an unusual length."""
+    """Score how plainly a headline tells its news, with 0 for a plain statement.
+
+    The score is negative for teasing, reporting reactions, shouting, and an unusual length.
+    """
     title = title[:MAX_CHARS]
     penalty = SHOUTING_PENALTY * len(_SHOUT.findall(title))
     if is_teaser(title):
@@ -43,14 +46,15 @@ def clarity(title: str) -> float:
 
 
 def is_teaser(title: str) -> bool:
-    """Whether a headline withholds its news."""
+    """Return whether a headline withholds its news."""
     return _OPEN_END.search(title[:MAX_CHARS]) is not None or has_wording(title, "teaser")
 
 
 def opens_with_question(title: str) -> bool:
-    """Whether a headline that is no teaser is like "Is Quill engaged? Pal says so", and doesn't deny what it asks.
+    """Return whether a headline opens with a question that it doesn't deny, as in "Is Quill engaged? Pal says so".
 
-    This only chooses among headlines. Such a story may have news after its question, so it is still sent.
+    Teasers don't count. This is only used to choose among headlines. Such a story may have news after its question,
+    so it is still sent.
     """
     if not _OPENING_QUESTION.match(title[:MAX_CHARS]) or is_teaser(title):
         return False
@@ -58,13 +62,13 @@ def opens_with_question(title: str) -> bool:
 
 
 def topic_words(story: Story) -> frozenset[str]:
-    """The stems of a story's headline, without the names of people."""
+    """Return the word stems of a story's headline, without the names of people."""
     names = (*(person.name for person in story.people), *(mention.text for mention in title_mentions(story)))
     return stems(story.title) - stems(" ".join(names))
 
 
 def rate_centrality(titles: Sequence[str]) -> list[float]:
-    """How many of its words each title shares with the others, relative to the title that shares most."""
+    """Score each title from 0 to 1 by the words that it shares with the others. The one that shares most gets 1."""
     words = [stems(title) for title in titles]
     counts = Counter(word for title_words in words for word in title_words)
     shared = [sum(counts[word] - 1 for word in title_words) / math.sqrt(len(title_words) or 1) for title_words in words]

@@ -65,7 +65,7 @@ class Member:
 
     @classmethod
     def from_story(cls, story: Story) -> Self:
-        """The member for a stored story."""
+        """Build an event member from a stored story."""
         all_happenings = story.happenings
         story = with_english_topics(story)
         major = MAJOR_HAPPENINGS.intersection(story.happenings)

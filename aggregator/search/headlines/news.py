@@ -38,9 +38,10 @@ def is_round_up(story: Story) -> bool:
 
 
 def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
-    """Whether the news of a headline is a major happening of these people; by default, of those whom it is about.
+    """Return whether a headline's news is a major happening, such as a death, of one of these people.
 
-    A rumour is not. It may also happen to an unknown person whom the story introduces as an actor or the like.
+    By default, the people are those whom the story is about. A rumour doesn't count. The news may also happen to an
+    unknown person whom the story introduces as an actor or the like.
     """
     if MAJOR_HAPPENINGS.isdisjoint(story.happenings):
         return False
@@ -59,12 +60,15 @@ def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
 
 
 def is_major_in_english(story: Story, people: Collection[str] = ()) -> bool:
-    """Like `is_major_news`, for choosing among headlines. `with_english_topics` says why they differ."""
+    """Return whether a story is major news, counting only the topics that `with_english_topics` keeps.
+
+    This variant of `is_major_news` is for choosing among headlines. `with_english_topics` says why they differ.
+    """
     return is_major_news(with_english_topics(story), people)
 
 
 def headline_names(story: Story, people: Collection[str]) -> bool:
-    """Whether the headline names one of the people with these ids."""
+    """Return whether the headline names one of the people with these ids."""
     if any(mention.person in people for mention in title_mentions(story)):
         return True
     return any(person.id in people and person.name in story.title for person in story.people)

@@ -14,9 +14,9 @@ MAX_SENTENCE_CHARS = 300
 
 
 def show_appearances(result: SearchResult, max_share: float = inf) -> tuple[SearchResult, Mapping[str, Role]]:
-    """The result with the sentence that names the person as an excerpt, and the person's role by story id.
+    """Return the result with excerpts that name the person searched for, and that person's role by story id.
 
-    max_share: how much of a story's text the sentence may reveal.
+    max_share: how much of a story's text the quoted sentence may reveal.
     """
     meaning = result.interpretation
     ids = {*result.person_ids, *map(unlisted_id, meaning.unlisted)}
@@ -47,7 +47,10 @@ def show_people(
 
 
 def naming_sentence(story: Story, ids: Collection[str]) -> str:
-    """The sentence that a search quotes for the tagged people with these ids, without marks. It may be empty."""
+    """Return the sentence of a story that a search quotes for the tagged people with these ids.
+
+    It has no highlighting marks, and is empty if the body doesn't name them.
+    """
     names = [person.name for person in story.people if person.id in ids]
     text, spans = _find_places(story, "body", ids, names)
     sentence = highlight_sentence(text, spans, MAX_SENTENCE_CHARS) if spans else ""
@@ -57,7 +60,10 @@ def naming_sentence(story: Story, ids: Collection[str]) -> str:
 def _find_places(
     story: Story, field: Field, ids: Collection[str], names: Collection[str]
 ) -> tuple[str, list[tuple[int, int]]]:
-    """A text, and where it names the people. Captions have no mentions, so there the printed names count."""
+    """Return the story's title or body, and the (start, end) spans at which that text names the people.
+
+    Captions have no mentions, so the printed names are searched for if there is no mention.
+    """
     text = story.title if field == "title" else f"{story.body}\n{story.extra_text}"
     mentions = [mention for mention in story.mentions if mention.field == field and mention.person in ids]
     mentions = mentions or [*find_name(name, "", field, text) for name in names]

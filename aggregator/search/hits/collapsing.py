@@ -110,7 +110,10 @@ class EventCollapser:
     """
 
     def __init__(self, search: Search, *, is_by_event: bool = True, has_leading: bool = False) -> None:
-        """Raises BadInput if the cursor belongs to another search."""
+        """Set up the collapser at the position that the search's cursor gives.
+
+        Raises BadInput if the cursor belongs to another search.
+        """
         self._search = search
         self._is_by_event = is_by_event
         self._start = _Cursor.decode(search)
@@ -179,7 +182,10 @@ class EventCollapser:
 
 
 def _choose_representative(hits: list[Hit]) -> Hit:
-    """The earliest story that scores nearly as well as the best, unless overtaken. Without scores, the first hit."""
+    """Choose the hit that represents an event: the earliest that scores nearly as well as the best.
+
+    If a later story has overtaken its news, that one is chosen. Without scores, the first hit is chosen.
+    """
     best = hits[0]
     if not best.score:
         return best

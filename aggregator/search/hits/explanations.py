@@ -13,7 +13,7 @@ Reasons = tuple[tuple[str, float], ...]  # each part of a query, and what it add
 
 
 def explain_scores(index: Index, result: SearchResult) -> Mapping[str, Reasons]:
-    """By story id: the parts of the query that add to its score, and how much each adds.
+    """Return, by story id, the parts of the query that add to a hit's score and how much each adds.
 
     The index is queried for each part alone, so these are the figures by which it ranks.
     """

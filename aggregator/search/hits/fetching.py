@@ -74,7 +74,10 @@ class AttemptRunner:
         return readers
 
     def complete_matches(self, meaning: Interpretation) -> SearchResult:
-        """The total and the facets of the complete matches. Runs their search, unless it has run."""
+        """Return the total and the facets of the stories that match the whole query, without hits.
+
+        Their search is run unless it has run already.
+        """
         search = replace(self._plan.search_for(meaning.node), limit=0, after=None)
         attempt = Attempt(meaning, meaning.node, self._plan.query.parsed)
         run = self._runs.get(meaning.node) or self._run_complete(attempt, search, is_by_event=False)
@@ -117,5 +120,5 @@ def _count_leading_candidates(meaning: Interpretation) -> int:
 
 
 def prefers_current(meaning: Interpretation, search: Search) -> bool:
-    """Whether important and recent events rank higher in this search."""
+    """Return whether important and recent events rank higher in this search."""
     return meaning.prefers_current and search.sort == "relevance" and search.limit > 0

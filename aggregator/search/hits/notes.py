@@ -7,7 +7,11 @@ from aggregator.search.meaning import Interpretation, SynonymUse
 
 
 def describe_interpretation(meaning: Interpretation) -> Iterator[str]:
-    """A note for each topic and corrected word, and for each name that was corrected, is ambiguous or was not used."""
+    """Yield the notes that tell the user how a query was interpreted.
+
+    There is one for each topic and corrected word, and for each name that was corrected, is ambiguous or was not
+    used.
+    """
     for typed, meant in meaning.corrections:
         yield _describe_correction(typed, meant)
     yield from describe_synonyms(meaning.synonyms)
@@ -41,7 +45,7 @@ def describe_synonyms(uses: Iterable[SynonymUse]) -> Iterator[str]:
 
 
 def describe_partial_matches(complete_matches: int) -> str:
-    """The note for a search that is filled up with partial matches."""
+    """Return the note for a search whose results are filled up with partial matches."""
     if not complete_matches:
         return "No story matches all terms. These are partial matches."
     stories_match = "story matches" if complete_matches == 1 else "stories match"

@@ -21,7 +21,7 @@ from aggregator.search.top_events import top_event_hits
 
 
 def explain_run(run: AttemptRun, complete: SearchResult | None, lookup: Lookup) -> SearchResult:
-    """The result with its notes, and with the index's first response as its hits."""
+    """Build the search result of a run, with its notes, and with the index's first response as its hits."""
     attempt, meaning = run.attempt, run.attempt.meaning
     notes = [
         *attempt.parsed.notes,
@@ -45,9 +45,9 @@ def explain_run(run: AttemptRun, complete: SearchResult | None, lookup: Lookup) 
 
 
 def reword_name_notes(result: SearchResult, run: AttemptRun, lookup: Lookup) -> SearchResult:
-    """The result without "did you mean" for the unlisted names that the headlines of its hits print.
+    """Return the result without "did you mean" notes for the unlisted names that its hits' headlines print.
 
-    The hits decide, so that this takes no further request.
+    Only the hits are checked, so that this takes no further request.
     """
     stories = {hit.story.id: hit.story for hit in (*run.response.hits, *result.response.hits)}
     headline_names = []
@@ -90,7 +90,10 @@ def _with_current_corrections(index: Index, hits: Sequence[Hit]) -> tuple[Hit, .
 
 
 def _find_partial(index: Index, hits: Sequence[Hit], run: AttemptRun, *, has_complete: bool) -> frozenset[str]:
-    """The ids of the hits that match only a part of the query. has_complete: a story matches all of it."""
+    """Return the ids of the hits that match only a part of the query.
+
+    has_complete: whether any story matches all of it.
+    """
     if not run.attempt.is_partial or not hits:
         return frozenset()
     ids = [hit.story.id for hit in hits]
@@ -102,7 +105,7 @@ def _find_partial(index: Index, hits: Sequence[Hit], run: AttemptRun, *, has_com
 
 
 def _leading_hits(index: Index, result: SearchResult, plan: Plan, gazetteer: Callable[[], Gazetteer]) -> Iterable[Hit]:
-    """The hits that come first because their events are important and recent."""
+    """Return the hits that come first because their events are important and recent."""
     meaning = result.interpretation
     if not result.response.total:
         return ()

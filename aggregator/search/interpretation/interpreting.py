@@ -182,7 +182,10 @@ class _Interpreter:
             yield QueryPart(node.text, _match_best(self._list_readings(node.text.split(), self.is_indexed)), must=True)
 
     def _title_part(self, text: str) -> QueryPart:
-        """The words of a title have no shipped synonyms, and are no names, times or instructions."""
+        """Build the required query part for words that are a title, such as that of a show.
+
+        They get no built-in synonyms, and are not read as people's names, times or instructions.
+        """
         words = text.split()
         for match in (*self.names.find_names(words), *self.names.find_works(words)):
             if match.kind == "show" and match.end - match.start == len(words):
@@ -196,7 +199,10 @@ class _Interpreter:
         return QueryPart(text, node, must=True)
 
     def _plain_parts(self, words: Sequence[str]) -> Iterator[QueryPart]:
-        """The parts of plain words. Words such as "did" and "vs" only add to the score if there are others."""
+        """Yield the query parts for plain words: people, topics and other words.
+
+        Words such as "did" and "vs" are not required if there are others. They only add to the score.
+        """
         if question := self._question_part(words):
             yield question
             return
@@ -220,7 +226,7 @@ class _Interpreter:
         yield from self.expander.expand_parts(typed, required, instructions.start)
 
     def _question_part(self, words: Sequence[str], *, has_name: bool = False) -> QueryPart | None:
-        """The part for words that ask for a happening."""
+        """Return the query part for words that ask for a kind of happening, or None if they don't."""
         question = find_question(words, has_name=has_name) if words else None
         if question is None:
             return None
@@ -241,7 +247,10 @@ class _Interpreter:
     def _split(
         self, words: Sequence[str], names: Sequence[NameMatch], titles: Collection[int], is_about: bool
     ) -> Iterator[QueryPart]:
-        """People, expressions of a topic, and other words. titles: the positions of words that are left out."""
+        """Split words into query parts: people, expressions for a topic, and other words.
+
+        titles: the positions of words that are left out.
+        """
         names_by_start = {match.start: match for match in names}
         position = 0
         while position < len(words):
@@ -270,7 +279,11 @@ class _Interpreter:
             position = end
 
     def _word_part(self, text: str, node: Node, is_in_name: bool) -> QueryPart:
-        """A story that has only half of a name is about somebody else, so it is no partial match."""
+        """Build the query part for a word, allowing for a misspelling if no story has the word.
+
+        A word in a full name is required even in partial matches, because a story that has only half of a name is about
+        somebody else.
+        """
         loose = node
         if self.is_indexed and not self.is_indexed(text):
             loose = scoring.allow_misspelling(text, node, self.find_corrections(text))
@@ -318,7 +331,10 @@ class _Interpreter:
         return build_name_part(match, self.names, is_about=is_about, weighs=weighs)
 
     def _resolve(self, node: Node, *, is_excluded: bool = False) -> Node:
-        """The node with its words interpreted. Excluded ones get only the project's synonyms, and a plus gets none."""
+        """Return the node with its words interpreted.
+
+        Excluded words get only the project's synonyms, and words with a plus sign get none.
+        """
         if isinstance(node, Or):
             self.alternatives += len(node.parts)
         match node:
@@ -383,7 +399,7 @@ class _Interpreter:
         return self.expander.expand_words(typed, as_typed, parts, instructions.start, is_excluded=is_excluded)
 
     def _partial_query(self, parts: Sequence[QueryPart]) -> Node | None:
-        """A query for partial matches. None if it would match the same stories as the strict one."""
+        """Build the query for partial matches, or return None if it would match the same as the strict one."""
         optional = [part for part in parts if not part.must]
         if not optional or (len(optional) == 1 and optional[0].loose in (None, optional[0].node)):
             return None

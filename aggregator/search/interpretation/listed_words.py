@@ -106,7 +106,10 @@ def list_word_parts(words: Sequence[str], skipped: Collection[int] = ()) -> list
 
 
 def _can_replace(span: range, parts: Sequence[QueryPart]) -> bool:
-    """An expression can't take a piece of a longer name or topic, and a listed person's name keeps its meaning."""
+    """Return whether a project's synonym for the words in a span may replace these query parts.
+
+    It can't replace a piece of a longer name or topic, and a listed person's name keeps its meaning.
+    """
     if not parts or any(part.people and part.span == span for part in parts):
         return False
     return all(span.start <= part.span.start and part.span.stop <= span.stop for part in parts)

@@ -35,7 +35,7 @@ def complete_name(text: str, gazetteer: Gazetteer, index: Index) -> list[Person]
 
 
 def offer_names(text: str, gazetteer: Gazetteer, index: Index, limit: int) -> tuple[str, ...]:
-    """Like `suggest_names`, but begin with `complete_name`, and then with the similar names that have stories.
+    """Return names to offer for an unknown one: its completions, then similar names, those with stories first.
 
     That takes at most one request. If the index is unavailable, the names are only the nearest ones.
     """

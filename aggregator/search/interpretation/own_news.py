@@ -23,7 +23,10 @@ from aggregator.search.meaning import Interpretation
 
 
 def find_unlisted(meaning: Interpretation, asked: Node, is_stored_name: Callable[[str], bool]) -> tuple[str, ...]:
-    """The names that are asked for, but not in the gazetteer. Plain words count if stories have them as a name."""
+    """Return the names that a query asks for but that are not in the gazetteer.
+
+    Plain words count if stories have them as a name.
+    """
     names = [*wanted_values(all_of(meaning.node, asked), "name")]
     if not names and not any(chip.is_used for chip in meaning.names):
         typed = (part.text for part in conditions(asked) if isinstance(part, Words) and is_full_name(part.text))
@@ -34,7 +37,11 @@ def find_unlisted(meaning: Interpretation, asked: Node, is_stored_name: Callable
 def prefer_own_news(
     meaning: Interpretation, asked: Node, gazetteer: Callable[[], Gazetteer], now: datetime
 ) -> Interpretation:
-    """The same matches, ranked as if all names had been typed. asked: the parsed query with its filters."""
+    """Return the interpretation with bonuses that rank the own news of the requested people first.
+
+    The same stories match, but they are ranked as if all names in fields and filters had been typed.
+    asked: the parsed query with its filters.
+    """
     typed = {person_id for chip in meaning.names if chip.is_used for person_id, _ in chip.people}
     ids = [id for id in dict.fromkeys(wanted_values(asked, "celebrity", "about")) if id not in typed]
     if not ids and not meaning.unlisted:
@@ -56,7 +63,10 @@ def prefer_own_news(
 
 
 def _with_scores(node: Node, scores: tuple[Node, ...]) -> Node:
-    """Excerpts and stand-ins expect all preferences in one node."""
+    """Return the node with these scoring bonuses added, all in one `Preferring` node.
+
+    Excerpts and stand-ins expect all preferences in one node.
+    """
     return replace(node, better=(*node.better, *scores)) if isinstance(node, Preferring) else Preferring(node, scores)
 
 

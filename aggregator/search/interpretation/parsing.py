@@ -68,13 +68,16 @@ class TypedQuery:
     phrase: PrintedPhrase | None = None
 
     def with_phrase(self, phrase: PrintedPhrase | None) -> TypedQuery:
-        """A title is plain words, even if they look like a time."""
+        """Return a copy of the query with this phrase attached.
+
+        If the phrase is a title, the query becomes its plain words, even if they look like a time.
+        """
         if phrase and phrase.is_title:
             return TypedQuery(ParsedQuery(Words(" ".join(split_words(phrase.text)))), phrase=phrase)
         return replace(self, phrase=phrase)
 
     def ranked(self, node: Node) -> Node:
-        """The node, with a bonus for the story whose headline was pasted."""
+        """Return the node with a bonus for the story whose headline was pasted, if one was."""
         return Preferring(node, (Constant(self.headline, PASTED_HEADLINE_SCORE),)) if self.headline else node
 
 
@@ -99,7 +102,10 @@ def parse_user_query(text: str, index: Index, lookup: Lookup, *, is_literal: boo
 def find_typed_phrase(
     query: TypedQuery, text: str, index: Index, names: Callable[[], NameRecogniser]
 ) -> PrintedPhrase | None:
-    """How headlines print the query, if it is only words and names nobody."""
+    """Return the query as a phrase that headlines print, or None if they don't.
+
+    Only a query that consists of plain words and names nobody is looked up.
+    """
     words = split_words(text[:MAX_QUERY_CHARS])
     is_words = not _SYNTAX.search(text.translate(QUOTES)) and not isinstance(query.parsed.node, Exact)
     if not is_words or len(text) > MAX_QUERY_CHARS or not stems(text) or names().has_person(words):
@@ -113,7 +119,7 @@ def find_typed_phrase(
 
 
 def _parse_byline_or_words(text: str, lookup: Lookup) -> ParsedQuery:
-    """The query "by NAME" means `author:NAME`, if an author has that name."""
+    """Parse "by NAME" as `author:NAME` if an author has that name, and any other text as ordinary words."""
     authors = _find_byline(text[:MAX_QUERY_CHARS], lookup)
     if not 0 < len(authors) <= MAX_TERMS:
         return parse_words(text, lookup)
@@ -126,14 +132,20 @@ def _find_byline(text: str, lookup: Lookup) -> tuple[str, ...]:
 
 
 def _is_stored_headline(headline: Phrase, index: Index) -> bool:
-    """A phrase ignores stop words, so "A OR B" would also be taken for the headline "A and B"."""
+    """Return whether a stored story has this headline, including any "OR" or "NOT" in it.
+
+    A phrase ignores stop words, so "A OR B" would otherwise be taken for the headline "A and B".
+    """
     operators = {word.lower() for word in headline.text.split() if word in ("OR", "NOT")}
     hits = index.search(Search(headline, limit=MAX_COMPARED_HEADLINES)).hits
     return any(operators.issubset(split_words(hit.story.title.lower())) for hit in hits)
 
 
 def _find_stored_sentence(text: str, parsed: ParsedQuery, index: Index) -> Phrase | None:
-    """The query as a phrase, if a story prints it and the parser has taken some of it for a time or an operator."""
+    """Return the query as an exact phrase if it is a sentence that a story prints, or else None.
+
+    This applies only if the parser has taken some of the sentence for a time or an operator.
+    """
     text = text.translate(QUOTES).strip()
     tokens = split_words(text)
     min_words = MIN_WORDS_BEFORE_STOP if _FULL_STOP.search(text) else MIN_SENTENCE_WORDS
@@ -146,7 +158,7 @@ def _find_stored_sentence(text: str, parsed: ParsedQuery, index: Index) -> Phras
 
 
 def follow_merges(node: Node, index: Index) -> Node:
-    """The query with the ids that its events and threads have now, so that old links and watches keep working."""
+    """Return the query with the current ids of its events and threads, so that old links and watches keep working."""
     match node:
         case Exact("thread", id):
             return Exact("thread", current_thread_id(index, id))
@@ -205,9 +217,9 @@ def parse_alternatives(text: str, lookup: Lookup) -> ParsedQuery | None:
 
 
 def extract_outlet(parsed: ParsedQuery, sites_by_name: Mapping[str, Sequence[str]]) -> ParsedQuery | None:
-    """The query with an outlet's name at its start or end as a filter. None if it has no such name.
+    """Turn an outlet's name at the start or end of a query into a filter, or return None if there is none.
 
-    sites_by_name: from `sites.map_names_to_sites`.
+    sites_by_name: the result of `sites.map_names_to_sites`.
     """
     node, others = _split_plain_words(parsed)
     found = _find_outlet(node.text, sites_by_name) if node else None
@@ -249,7 +261,7 @@ def _find_outlet(text: str, sites_by_name: Mapping[str, Sequence[str]]) -> tuple
 
 
 def extract_language(parsed: ParsedQuery) -> ParsedQuery | None:
-    """The query with a language at its end as a filter: "ferry in spanish". None if it has none."""
+    """Turn a language at the end of a query ("ferry in spanish") into a filter, or return None if there is none."""
     node, others = _split_plain_words(parsed)
     match = _LANGUAGE.fullmatch(node.text) if node else None
     if match is None or (code := language_code(match[2])) == match[2].lower():
@@ -259,7 +271,7 @@ def extract_language(parsed: ParsedQuery) -> ParsedQuery | None:
 
 
 def extract_author(parsed: ParsedQuery, index: Index) -> ParsedQuery | None:
-    """The query as a filter by author: "by ada lind". None if nobody of that name wrote a story."""
+    """Turn a query such as "by ada lind" into an author filter, or return None if no story has that author."""
     node, others = _split_plain_words(parsed)
     name = _BY.sub("", node.text) if node else ""
     author = Exact("author", name)
@@ -270,7 +282,7 @@ def extract_author(parsed: ParsedQuery, index: Index) -> ParsedQuery | None:
 
 
 def _split_plain_words(parsed: ParsedQuery) -> tuple[Words | None, Sequence[Node]]:
-    """The plain words at the start of a query, or None, and its other conditions."""
+    """Return the plain words at the start of a query, or None if it has none, and its other conditions."""
     node, *others = conditions(parsed.node)
     if isinstance(node, Words) and not node.field and not parsed.has_operators:
         return node, others
@@ -278,7 +290,7 @@ def _split_plain_words(parsed: ParsedQuery) -> tuple[Words | None, Sequence[Node
 
 
 def _outlet_candidates(tokens: list[str]) -> Iterator[tuple[str, list[str]]]:
-    """Each run of words at either end that may name an outlet, the longest first, with the remaining words."""
+    """Yield each run of words at either end that may name an outlet, longest first, with the remaining words."""
     for size in range(min(MAX_NAME_WORDS, len(tokens)), 0, -1):
         yield " ".join(tokens[-size:]), tokens[:-size]
         yield " ".join(tokens[:size]), tokens[size:]

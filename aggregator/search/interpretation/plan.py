@@ -106,10 +106,10 @@ def _reduce_to_period(request: SearchRequest, lookup: Lookup, now: datetime) -> 
 
 
 def _split_cursor(after: str | None, now: datetime) -> tuple[datetime, str, str | None]:
-    """The hour in which the first page was requested, the `_mark` of its phrase, and the cursor for the index.
+    """Split a cursor into the hour of the first page's request, the `_mark` of its phrase, and the index's cursor.
 
     "News" refers to that hour, not to the exact time, so that a repeated request has the same results and cursor
-    until new stories arrive.
+    until new stories arrive. Raises BadInput if the text is not a cursor.
     """
     if after is None:
         return now.replace(minute=0, second=0, microsecond=0), "", None

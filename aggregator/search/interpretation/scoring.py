@@ -57,7 +57,7 @@ RECENCY_LABEL = "how new it is"  # in the explanation of a score
 
 
 def match_person(ids: Sequence[str], names: Sequence[str], *, is_about: bool = False, weighs: bool = True) -> Node:
-    """Stories that name a person. Those about the person score highest.
+    """Build a query for stories that name a person. Those about the person score highest.
 
     ids: all ids with which the person may be tagged.
     names: stories that print one of these match too, even without a tag, unless an editor has removed the tag.
@@ -76,7 +76,7 @@ def match_person(ids: Sequence[str], names: Sequence[str], *, is_about: bool = F
 
 
 def match_printed_name(names: Sequence[str], field: TextField | None = None) -> Node:
-    """Stories that print one of the names, whoever is meant by it.
+    """Build a query for stories that print one of the names, whoever is meant by it.
 
     A name that is one word once stop words are left out matches nothing: "Will Smith" would find every Smith.
     """
@@ -88,7 +88,7 @@ def match_printed_name(names: Sequence[str], field: TextField | None = None) -> 
 
 
 def match_word(text: str, others: Sequence[str] = ()) -> Node:
-    """Stories that have a word or an expression, or another word of its topic."""
+    """Build a query for stories that have a word or an expression, or one of the synonyms in *others*."""
     if not others:
         return _word_or_phrase(text)
     known = look_up_synonyms(text)
@@ -97,7 +97,10 @@ def match_word(text: str, others: Sequence[str] = ()) -> Node:
 
 
 def match_own_synonym(text: str, *, with_shipped: bool) -> Node:
-    """Stories that have an expression from the project's synonyms. with_shipped: or another word of its topic."""
+    """Build a query for stories that have an expression from the project's own synonyms.
+
+    with_shipped: also match the expression's built-in synonyms.
+    """
     (node,) = _match_synonyms([Synonym(text)]) if " " in text else (Words(text),)
     shipped = list(look_up_synonyms(text).values()) if with_shipped else []
     if not shipped:
@@ -106,7 +109,10 @@ def match_own_synonym(text: str, *, with_shipped: bool) -> Node:
 
 
 def allow_phrases(node: Node, phrases: Sequence[str]) -> Node:
-    """Stories that match the node, or have one of these phrases exactly. A phrase counts like a synonym."""
+    """Build a query for stories that match the node, or have one of these phrases exactly.
+
+    A phrase scores like a synonym.
+    """
     if not phrases:
         return node
     others = tuple(Phrase(text, is_exact=True, has_spellings=False) for text in phrases)
@@ -114,8 +120,9 @@ def allow_phrases(node: Node, phrases: Sequence[str]) -> Node:
 
 
 def match_title(text: str, others: Sequence[str] = (), *, is_adjacent: bool = True) -> Node:
-    """Stories that have a title, or one of its other names. "The Crown" is not any crown.
+    """Build a query for stories that have the title of a work, or one of its other names.
 
+    "The Crown" doesn't match just any crown.
     is_adjacent: if False, the words of a longer title may also be apart.
     """
     nodes: list[Node] = [Phrase(name, is_exact=True) for name in dict.fromkeys(map(str.lower, (text, *others)))]
@@ -125,24 +132,33 @@ def match_title(text: str, others: Sequence[str] = (), *, is_adjacent: bool = Tr
 
 
 def prefer_headline(text: str) -> Node:
-    """A score for stories whose headline has these words in this order."""
+    """Build a scoring bonus for stories whose headline has these words in this order."""
     return Constant(Phrase(text, field="title", is_exact=True), IN_HEADLINE)
 
 
 def prefer_word_order(typed: Sequence[str]) -> Iterator[Node]:
-    """Scores for stories that print the words in a row. They are for short runs, because one word may be wrong."""
+    """Yield scoring bonuses for stories that print the typed words in a row.
+
+    Each bonus is for a short run of words, because one word may be wrong.
+    """
     for start in range(min(len(typed) - RUN_WORDS + 1, MAX_RUNS)):
         run = " ".join(typed[start : start + RUN_WORDS])
         yield Constant(Phrase(run, field="body", is_exact=True, has_spellings=False), IN_A_ROW)
 
 
 def match_happening(kind: str, words: Node) -> Node:
-    """Stories that have a happening. Those that report it as news score highest, then those with these words."""
+    """Build a query for stories that have a kind of happening.
+
+    Those that report it as news score highest, then those with these words.
+    """
     return Preferring(Constant(Exact("happening", kind), HAPPENING), (Constant(match_news(kind), NEWS), words))
 
 
 def allow_misspelling(text: str, node: Node, corrections: Sequence[str] = ()) -> Node:
-    """Stories that have a word or one of its corrections. Without corrections, any similar word counts."""
+    """Extend the query for a word so that it also matches the word's corrections.
+
+    Without corrections, any similar word matches.
+    """
     edits = allowed_edits(text)
     if not edits:
         return node
@@ -151,18 +167,18 @@ def allow_misspelling(text: str, node: Node, corrections: Sequence[str] = ()) ->
 
 
 def add_score(node: Node, score: float) -> Node:
-    """Matches the same stories as `node`, and adds `score` to each."""
+    """Build a query that matches the same stories as `node`, and adds `score` to each."""
     return Preferring(node, (Constant(Everything(), score),))
 
 
 def prefer_recent(now: datetime) -> Iterator[Node]:
-    """Scores that fall with the logarithm of a story's age."""
+    """Yield scoring bonuses whose sum falls with the logarithm of a story's age."""
     for age in AGES:
         yield Constant(Between(now - age, None), FRESH)
 
 
 def prefer_photos() -> Iterator[Node]:
-    """Scores for stories that consist of photos."""
+    """Yield scoring bonuses for stories that consist of photos."""
     yield Constant(Exact("kind", "gallery"), GALLERY)
     yield Weighted(Words(PHOTO), SYNONYM_WEIGHT)
 

@@ -17,12 +17,15 @@ _HOME_PAGE = re.compile(r"(?:https?://|www\.)[\w.-]+(?::\d+)?/?|[\w-]+\.[a-z]{2,
 
 
 def contains_url(text: str) -> bool:
-    """Whether the text contains the URL of a page, or is one without "https://"."""
+    """Return whether the text contains the URL of a page, or is such a URL without "https://"."""
     return bool(_find_urls(text))
 
 
 def parse_url_query(text: str, index: Index) -> ParsedQuery | None:
-    """The query for the stories at the URLs in a text, or for those of an outlet. None if the text has no URL."""
+    """Build the query for the stories at the URLs in a text, or for an outlet's stories if it is a home page.
+
+    Return None if the text has no URL.
+    """
     if not (pasted_urls := _find_urls(text)):
         return _parse_home_page(text.strip(_PUNCTUATION), index)
     try:

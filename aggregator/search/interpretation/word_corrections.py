@@ -59,7 +59,10 @@ def _list_plain_words(query: Node) -> Iterator[str]:
 
 
 def _may_be_misspelt(word: str, gazetteer: Gazetteer) -> bool:
-    """A real word or name that no story has is no mistake: "charged" must not count the stories with "changed"."""
+    """Return whether a word may be a typo: it has only letters, is long enough, and is not a known word or name.
+
+    A real word or name that no story has is not a mistake: "charged" must not count the stories with "changed".
+    """
     return word.isalpha() and allowed_edits(word) > 0 and not _is_known(word, gazetteer)
 
 

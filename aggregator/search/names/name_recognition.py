@@ -59,7 +59,7 @@ class NameMatch:
     titles: tuple[str, ...] = ()
 
     def overlaps(self, other: NameMatch) -> bool:
-        """Whether the two have a word in common."""
+        """Return whether the two matches have a word in common."""
         return self.start < other.end and other.start < self.end
 
 
@@ -70,16 +70,17 @@ class NameRecogniser:
         self._gazetteer = gazetteer
 
     def find_names(self, words: Sequence[str]) -> tuple[NameMatch, ...]:
-        """The names in the words, in order and without overlap. Of several that start at one word, the longest wins.
+        """Return the names of people in the words, in order and without overlap.
 
-        An ambiguous name counts as sure if the query has nothing else, or if the other words support it.
+        Of several that start at one word, the longest wins. An ambiguous name counts as sure if the query has nothing
+        else, or if the other words support it.
         """
         forms = [_normalise(word) for word in words]
         matches = [match for match in self._scan(words, forms) if match.people]
         return tuple(self._disambiguate(match, forms, matches) for match in matches)
 
     def find_works(self, words: Sequence[str]) -> list[NameMatch]:
-        """The names of several words that the gazetteer lists as no person's, such as works and places."""
+        """Return the multi-word names that the gazetteer lists as not being people, such as works and places."""
         return [match for match in self._scan(words, [_normalise(word) for word in words]) if not match.people]
 
     def _scan(self, words: Sequence[str], forms: Sequence[str]) -> Iterator[NameMatch]:
@@ -100,12 +101,12 @@ class NameRecogniser:
         is_misprint: IsMisprint = lambda *_: False,
         count_stories: CountStories | None = None,
     ) -> tuple[NameMatch, ...]:
-        """The names in the words, including misspelt ones.
+        """Return the names in the words, including misspelt ones.
 
         is_indexed: tells whether any story has a word or a phrase. What stories print is not corrected, unless
         swapped letters have turned a word of a full name into one that nobody is called, as happens to outlets too.
         is_misprint: tells whether stories print a full name by mistake for the person with these ids.
-        count_stories: with it, people who have stories come first, and their misspelt name may hold somebody else's.
+        count_stories: with it, people who have stories come first, and their misspelt name may contain somebody else's.
         """
         exact = self.find_names(words)
         forms = [_normalise(word) for word in words]
@@ -129,8 +130,9 @@ class NameRecogniser:
         return tuple(sorted((*remaining, *guesses), key=lambda match: match.start))
 
     def find_unknown_names(self, words: Sequence[str], matches: Sequence[NameMatch]) -> Iterator[NameMatch]:
-        """The pairs of a first name and a surname that mean nobody in the gazetteer. Their `people` are empty.
+        """Yield the pairs of a first name and a surname that mean nobody in the gazetteer.
 
+        Their `people` are empty.
         matches: the known names in the words.
         """
         forms = [_normalise(word) for word in words]
@@ -147,7 +149,7 @@ class NameRecogniser:
                 yield NameMatch(start, start + 2, _join_words(words[start : start + 2]), ())
 
     def take_for(self, name: str, text: str) -> NameMatch | None:
-        """The match for a text that stands for this normalised name. None if a search doesn't know that name."""
+        """Return a sure match that reads *text* as the normalised *name*, or None if that name is unknown."""
         match = self._look_up(name, 0, len(text.split()), text)
         if match is None:
             return None
@@ -156,17 +158,20 @@ class NameRecogniser:
         return replace(match, meant=meant, is_sure=True)
 
     def has_person(self, words: Sequence[str]) -> bool:
-        """Whether the words are a name of people, or have one of several words. "Odessa in Paris" may be a title."""
+        """Return whether the words are a name of people, or contain such a name of several words.
+
+        A one-word name among other words doesn't count, because "Odessa in Paris" may be a title.
+        """
         people = (match for match in self.find_names(words) if match.is_sure and match.kind != "show")
         return any(match.end - match.start > 1 or len(words) == 1 for match in people)
 
     def is_unknown_name(self, text: str) -> bool:
-        """Whether `find_unknown_names` takes the whole text for a name."""
+        """Return whether the whole text is a first name and a surname that mean nobody in the gazetteer."""
         words = text.split()
         return len(words) == 2 and any(self.find_unknown_names(words, self.find_names(words)))
 
     def may_be_full_name(self, text: str) -> bool:
-        """Whether words in a list of names may be one more, which is misspelt or has an unknown first name."""
+        """Return whether an item in a list of names may be a full name, misspelt or with an unknown first name."""
         words = text.split()
         if not any(match.is_sure for match in self.find_names(words)):
             return looks_like_full_name(words, self._meanings.surnames)
@@ -174,7 +179,7 @@ class NameRecogniser:
         return any(match.end - match.start == len(words) for match in misspelt)
 
     def is_unknown_word(self, text: str) -> bool:
-        """Whether the text is one word that may be the whole name of somebody who is not in the gazetteer.
+        """Return whether the text is one word that may be the whole name of somebody who is not in the gazetteer.
 
         An ordinary word is not, and neither is a part of a listed name or a misspelling of one.
         """
@@ -188,15 +193,15 @@ class NameRecogniser:
         return not self.find_misspelt_names(word.split()[:MAX_NAME_WORDS], is_indexed=lambda _: False)
 
     def name(self, slug: str) -> str:
-        """The name of the person with this id."""
+        """Return the name of the person with this id."""
         return self._gazetteer.person(slug).name
 
     def occupations(self, slug: str) -> tuple[str, ...]:
-        """The occupations of the person with this id."""
+        """Return the occupations of the person with this id."""
         return self._gazetteer.person(slug).occupations
 
     def ids(self, slug: str) -> tuple[str, ...]:
-        """The ids with which stories about a person may be tagged."""
+        """Return the ids with which stories about a person may be tagged."""
         return self._gazetteer.ids(slug)
 
     @cached_property
@@ -216,7 +221,7 @@ class NameRecogniser:
         return position + 1, None
 
     def _splits_longer_name(self, match: NameMatch, words: Sequence[str], forms: Sequence[str]) -> bool:
-        """Whether two first names in a row would take the first one from a longer name ("zora milo vance")."""
+        """Return whether reading two first names as a couple would cut into a longer name ("zora milo vance")."""
         return (
             match.kind == "couple"
             and match.end - match.start == 2
@@ -224,7 +229,7 @@ class NameRecogniser:
         )
 
     def _look_up(self, name: str, start: int, end: int, text: str) -> NameMatch | None:
-        """The people whom a normalised name means."""
+        """Return a match for the person, couple, group or show that a normalised name means, or None."""
         if name in english.FUNCTION_WORDS or not name:
             return None
         for meaning in self._meanings.of(name):
@@ -248,7 +253,7 @@ class NameRecogniser:
         return NameMatch(start, end, text, (famous,), is_sure=False) if famous else None
 
     def _best_known(self, name: str, is_word: bool) -> tuple[str, ...]:
-        """The best known people with this name. For a single word, only well-known people."""
+        """Return the ids of the best known people with this name. For a single word, they must be well known."""
         fame = {slug: self._gazetteer.entries[slug].fame for slug in self._meanings.find_ids(name)}
         if is_word:
             best = max(fame.values(), default=0)
@@ -266,7 +271,10 @@ class NameRecogniser:
             yield from (alias for alias in self._gazetteer.entries[slug].aliases if key(alias.text) == name)
 
     def _disambiguate(self, match: NameMatch, forms: Sequence[str], matches: Sequence[NameMatch]) -> NameMatch:
-        """The match, made sure if it is the whole query, or if another name, a topic or the next words support it."""
+        """Return the match, marked as sure if it is the whole query or if its context supports it.
+
+        Another name, a topic or the neighbouring words may support it.
+        """
         if match.is_sure:
             return match
         others = {form for position, form in enumerate(forms) if not match.start <= position < match.end}
@@ -283,7 +291,7 @@ class NameRecogniser:
         return replace(match, is_sure=is_sure)
 
     def _is_short_form(self, match: NameMatch, forms: Sequence[str], needs: set[str]) -> bool:
-        """Whether a first name or a surname stands for a well-known person, as in a headline ("selena divorce")."""
+        """Return whether a first name or surname stands for a well-known person, as in "selena divorce"."""
         name = forms[match.start]
         is_name = match.kind == "person" and match.end - match.start == 1 and not is_ordinary(name)
         is_star = (
@@ -292,7 +300,7 @@ class NameRecogniser:
         return is_name and (not needs or IN_TITLE in needs or is_star) and stands_apart(forms, match.start)
 
     def _required_topics(self, match: NameMatch, forms: Sequence[str]) -> set[str]:
-        """The topics that a name needs near it."""
+        """Return the topics that must appear near an ambiguous name for it to mean the matched people."""
         name = " ".join(forms[match.start : match.end])
         return {*alias.needs for alias in self._aliases(name, match.people)}
 
@@ -302,7 +310,7 @@ class NameRecogniser:
         return sorted(typed) == sorted(key(guess.meant)) and not is_possible_name
 
     def _list_corrections(self, words: Sequence[str], start: int, end: int) -> Iterator[NameMatch]:
-        """The known names of which these words may be a misspelling, the most similar first."""
+        """Yield matches for the known names of which these words may be a misspelling, the most similar first."""
         typed, text = " ".join(filter(None, map(_normalise, words[start:end]))), _join_words(words[start:end])
         if not typed:
             return
@@ -336,7 +344,7 @@ class NameRecogniser:
 def apply_guesses(
     guesses: Sequence[NameMatch], words: Sequence[str], matches: Sequence[NameMatch]
 ) -> tuple[NameMatch, ...]:
-    """The matches, with a guess in place of them wherever the words have its text."""
+    """Return the matches with each guess added wherever the words have its text, replacing those that it overlaps."""
     placed: list[NameMatch] = []
     for guess in guesses:
         size = len(guess.text.split())
@@ -350,7 +358,11 @@ def apply_guesses(
 def _choose_correction(
     corrections: Sequence[NameMatch], count_stories: CountStories | None, *, needs_stories: bool
 ) -> NameMatch | None:
-    """The first correction whose people have stories, or else the first of all. A show never gives way."""
+    """Return the first correction whose people have stories, or else the first of all.
+
+    A show that comes first is not replaced by a later correction.
+    needs_stories: accept only people who have stories, and return None if there are none.
+    """
     best = next(iter(corrections), None)
     if best is None or count_stories is None:
         return best
@@ -364,7 +376,10 @@ def _choose_correction(
 
 @cache
 def _shows_with_initials() -> list[tuple[str, str]]:
-    """A programme's other aliases serve credits. They may be ordinary words, its host, or another of their shows."""
+    """Return the name and initials of each show that has its initials as an alias.
+
+    A show's other aliases are meant for credits. They may be ordinary words, its host, or another of their shows.
+    """
     shows = []
     for show in read_outlets(DATA / "programmes.csv"):
         initials = "".join(word[0] for word in show.name.split()).upper()
@@ -378,7 +393,7 @@ def _normalise(word: str) -> str:
 
 
 def _strip_possessive(word: str) -> str:
-    """A word of a query without its possessive."""
+    """Return a word of a query without its possessive ending."""
     plain = word.replace("’", "'")
     return word[:-2] if plain.lower().endswith("'s") else plain.removesuffix("'")
 

@@ -28,12 +28,12 @@ _BROADER_OCCUPATIONS = dict(entry.split(": ") for entry in _LISTS["broader occup
 
 
 def is_title(word: str) -> bool:
-    """Whether a word may be a title, or a part of one."""
+    """Return whether a word may be a title or occupation before a name ("Dame", "singer"), or a part of one."""
     return key(word) in _ALL_WORDS
 
 
 def is_honorific(word: str) -> bool:
-    """Whether a word is a form of address such as "Dame", and not an occupation."""
+    """Return whether a word is a form of address such as "Dame", and not an occupation."""
     return key(word) in _RANKS | _FORMS_OF_ADDRESS
 
 
@@ -74,7 +74,7 @@ def _own_titles(forms: Sequence[str], titles: range, occupations: Collection[str
 
 
 def _is_other_occupation(form: str, occupations: Collection[str]) -> bool:
-    """Whether a word is an occupation outside entertainment that a person with these occupations doesn't have."""
+    """Return whether a word is an occupation outside entertainment that a person with these occupations lacks."""
     if form not in _NOT_ENTERTAINERS or form in occupations:
         return False
     kinds = (form, *english.STATED_OCCUPATIONS.get(form, ()))

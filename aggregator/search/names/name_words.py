@@ -25,7 +25,7 @@ MAX_NAME_WORDS = 4  # in a misspelt name
 
 
 def candidate_ranges(forms: Sequence[str], fixed: Collection[int], sure: Collection[int]) -> Iterator[tuple[int, int]]:
-    """The ranges [start, end) of words that may be a misspelt name, the longest first.
+    """Yield the ranges [start, end) of words that may be a misspelt name, the longest first.
 
     fixed: positions of the words in recognised names of several words.
     sure: positions of one-word names, which may be part of a longer misspelt name ("kim kardashain").
@@ -47,9 +47,10 @@ def candidate_ranges(forms: Sequence[str], fixed: Collection[int], sure: Collect
 
 
 def extended_ranges(forms: Sequence[str], names: Sequence[tuple[int, int]]) -> Iterator[tuple[int, int]]:
-    """The ranges that add one word to a recognised name, and may be a longer misspelt one ("milly bobby brown").
+    """Yield the ranges that add one word to a recognised name, and may be a longer misspelt name.
 
-    names: the ranges [start, end) of the recognised names of several words. The added word is no ordinary one.
+    An example is "milly bobby brown". The added word is never an ordinary one.
+    names: the ranges [start, end) of the recognised names of several words.
     """
     taken = {*range(start, end) for start, end in names}
     for start, end in names:
@@ -70,7 +71,7 @@ class MisspellingIndex:
         self._by_initial: dict[tuple[int, str], list[str]] = {}
 
     def find(self, written: str) -> Iterator[str]:
-        """The names of which these normalised words may be a misspelling, the most similar first."""
+        """Yield the names of which these normalised words may be a misspelling, the most similar first."""
         spaces, last_word_start = written.count(" "), written.rfind(" ") + 1
         candidates = self._with_initial(spaces, written[0])
         if last_word_start:
@@ -82,8 +83,9 @@ class MisspellingIndex:
         return (name for name, similarity in similarities.items() if _is_misspelling(written, name, similarity))
 
     def _with_initial(self, spaces: int, letter: str) -> list[str]:
-        """The names with this many spaces that start with a letter. For " x", those with a later word that starts with
-        x.
+        """Return the names that have this many spaces and start with this letter.
+
+        If the letter has a space before it, as in " x", return those with a later word that starts with it.
         """
         names = self._by_initial.get((spaces, letter))
         if names is None:
@@ -94,7 +96,7 @@ class MisspellingIndex:
 
 
 def _is_misspelling(written: str, spelling: str, similarity: float) -> bool:
-    """Whether one is a misspelling of the other. They are compared word by word."""
+    """Return whether the written name is a misspelling of a known spelling, comparing them word by word."""
     pairs = list(zip(written.split(), spelling.split(), strict=True))
     if len(pairs) == 1:
         return similarity >= MIN_SINGLE_SIMILARITY and not is_ordinary(written)
@@ -106,7 +108,7 @@ def _is_misspelling(written: str, spelling: str, similarity: float) -> bool:
 
 
 def resembles_name_word(word: str, names: Iterable[str]) -> bool:
-    """Whether a normalised word is a part of one of these names. A longer word may have one typo."""
+    """Return whether a normalised word is a part of one of these names. A longer word may have one typo."""
     text = " \n ".join(names)
     if f" {word} " in f" {text} ":
         return True
@@ -114,24 +116,27 @@ def resembles_name_word(word: str, names: Iterable[str]) -> bool:
 
 
 def is_ordinary(name: str) -> bool:
-    """Whether every word of a normalised name also has another meaning."""
+    """Return whether every word of a normalised name is also an ordinary word."""
     words = load_vocabulary()
     return all(word in english.COMMON_WORDS or words.is_ordinary(word) or _is_topic_word(word) for word in name.split())
 
 
 def is_given_name(word: str) -> bool:
-    """Whether a normalised word is a first name."""
+    """Return whether a normalised word is a first name."""
     return word in load_vocabulary().given
 
 
 def is_in_full_name(words: Sequence[str], at: int) -> bool:
-    """Whether a word is one of a first name and what may be a surname."""
+    """Return whether the word at this position belongs to a pair of a first name and a possible surname."""
     pairs = pairwise(map(key, words[max(0, at - 1) : at + 2]))
     return any(is_given_name(first) and not is_ordinary(first) and not is_ordinary(last) for first, last in pairs)
 
 
 def looks_like_full_name(words: Sequence[str], surnames: Collection[str]) -> bool:
-    """Whether words may be somebody's name. One of the dictionary must be known as a name, or have a capital."""
+    """Return whether the words may be somebody's full name.
+
+    A word from the dictionary must also be known as a name, or be capitalised.
+    """
     forms = list(map(key, words))
     if not 1 < len(words) <= MAX_NAME_WORDS or any(map(str.isdigit, "".join(forms))):
         return False
@@ -145,12 +150,12 @@ def looks_like_full_name(words: Sequence[str], surnames: Collection[str]) -> boo
 
 
 def is_dictionary_word(word: str) -> bool:
-    """Whether a normalised word is in the dictionary, or has another meaning than a name."""
+    """Return whether a normalised word is in the dictionary, or has a meaning other than a name."""
     return word in load_dictionary() or is_ordinary(word)
 
 
 def stands_apart(forms: Sequence[str], at: int) -> bool:
-    """Whether a first name has no surname after it, or a surname has no first name before it."""
+    """Return whether a first name has no surname after it, or a surname has no first name before it."""
     if not is_given_name(forms[at]):
         return at == 0 or not is_given_name(forms[at - 1])
     after = forms[at + 1] if at + 1 < len(forms) else ""

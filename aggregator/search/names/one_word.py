@@ -72,7 +72,11 @@ def interpret_pair(text: str, gazetteer: Gazetteer, index: Index) -> PairMeaning
 
 
 def find_searched_name(name: str, gazetteer: Gazetteer, index: Index, *, is_about: bool = False) -> FoundName | None:
-    """Like `find_name`, for the filter of a search. Raises UnknownPerson if the stories don't decide a word."""
+    """Resolve the name in a search filter to a query with notes, or return None if it is unknown.
+
+    Unlike `find_name`, this lets the stories in the index decide whom one word, such as a surname, means.
+    Raises UnknownPerson if they don't decide it.
+    """
     if pair := interpret_pair(name, gazetteer, index):
         printed = _match_printed(name, is_about)
         query = all_of(*(any_of([_match_tags(ids, is_about), printed]) for ids in pair.id_groups))

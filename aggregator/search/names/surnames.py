@@ -19,7 +19,10 @@ def keep_names_apart(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
     neighbours = set(pairwise(map(normalize_word, split_words(wanted_text))))
 
     def completes_name(word: str, other: str) -> bool:
-        """Whether the other name is meant, as in a possessive without its apostrophe: "Prince Williams"."""
+        """Return whether *other* forms a listed name with a neighbour of *word* in the query.
+
+        Then the other name is meant, as in a possessive without its apostrophe: "Prince Williams".
+        """
         word = normalize_word(word)
         names = [f"{first} {other}" for first, second in neighbours if second == word]
         names += [f"{other} {second}" for first, second in neighbours if first == word]

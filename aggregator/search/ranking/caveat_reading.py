@@ -43,7 +43,10 @@ def read_caveats(
 def read_caveats_by_id(
     index: Index, ids: Iterable[str], hidden: Collection[str] = (), *, is_past: bool = False
 ) -> dict[str, Caveats]:
-    """Like `read_caveats`, for the stories with these ids. One that is no longer stored has no caveats."""
+    """Read the caveats of the stories with these ids, as `read_caveats` does, and return them by id.
+
+    A story that is no longer stored has no caveats.
+    """
     ids = list(dict.fromkeys(ids))
     if not ids:
         return {}
@@ -72,7 +75,10 @@ def read_headline_caveats(
 
 
 def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[str, Caveats]:
-    """Like `read_caveats` for a long period, in which outcomes and their denials may be in other events."""
+    """Read the caveats of the stories that are shown for a long period, and return them by story id.
+
+    Unlike `read_caveats`, this also finds outcomes and their denials in other events.
+    """
     outcomes = {id: aftermath.overtaking for id, aftermath in reader.judge(shown).items() if aftermath.overtaking}
     headlines = [*shown, *outcomes.values()]
     candidates = reader.read(headlines)
@@ -98,13 +104,20 @@ def read_follow_ups(index: Index, shown: Sequence[Story]) -> dict[str, list[Stor
 
 
 def read_later_stories(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
-    """Like `read_follow_ups`, with only the latest stories. These don't suffice for caveats."""
+    """Return the latest stories of the shown stories' events, by event id.
+
+    Unlike the result of `read_follow_ups`, they are not enough to find caveats.
+    """
     hits = index.search(_search_later(shown)).hits if shown else ()
     return group_by_event(in_order([hit.story for hit in hits]))
 
 
 def read_counted_events(index: Index, shown: Sequence[Story], sizes: Mapping[str, float]) -> dict[str, list[Story]]:
-    """Like `read_follow_ups`, but small events are read whole. sizes: the number of stories by event id, if known."""
+    """Return all stories of the shown stories' small events, and the follow-ups of the others, by event id.
+
+    The follow-ups come from `read_follow_ups`.
+    sizes: the number of stories by event id, if known.
+    """
     small = [story for story in shown if sizes.get(story.event_id, inf) <= MAX_SMALL_EVENT]
     large = [story for story in shown if sizes.get(story.event_id, inf) > MAX_SMALL_EVENT]
     read_small = partial(_read_whole_events, index, small)
@@ -154,14 +167,21 @@ def _find_crowded_out(leads: Sequence[Story], results: Sequence[Story]) -> list[
 
 
 def _search_denials(leads: Sequence[Story]) -> Search:
-    """Retracted stories are as rare as denials, so they share this search."""
+    """Build the search for denials and retracted stories in the events of these lead stories.
+
+    Retracted stories are as rare as denials, so they share this search.
+    """
     is_denial = all_of(Exact("is", "denied"), NOT_WITHDRAWN)
     query = all_of(_match_clusters(leads), any_of((is_denial, Exact("is", "retracted"))))
     return Search(query, "newest", MAX_DENIALS, deduplicated=False)
 
 
 def _search_outcomes(leads: Sequence[Story]) -> Search:
-    """Later tributes may outnumber an outcome, and one from before the lead shows that a later one is not new."""
+    """Build the search for stories whose words report an outcome, in the events of these lead stories.
+
+    It is a separate search because later tributes may outnumber an outcome. It includes stories from before the
+    lead, because an outcome among them shows that a later one is not new.
+    """
     return Search(all_of(_match_events(leads), match_outcome_words()), "newest", MAX_LATER_STORIES, deduplicated=False)
 
 
@@ -171,7 +191,11 @@ def _search_later(leads: Sequence[Story]) -> Search:
 
 
 def _match_period(lead: Story) -> Node:
-    """No search for words finds what takes back a death in another language, and the lead may be a late repeat."""
+    """Build the time filter for the follow-ups of a lead story, which normally starts at the lead's time.
+
+    For a death with a headline that is not in English, there is no limit: no search for words finds what takes it
+    back, and the lead may be a late repeat.
+    """
     is_foreign_death = "death" in lead.happenings and not has_english_headline(lead)
     return Everything() if is_foreign_death else Between(lead.time, None)
 

@@ -39,12 +39,11 @@ MAX_LEAD_GAP = 6.0  # a story that scores so much less than the best of its even
 def find_current_events(
     index: Index, people: Collection[str], now: datetime, query: Node = EVERYTHING, half_life: timedelta = HALF_LIFE
 ) -> list[WeightedEvent]:
-    """The main events about some people in the latest month that has any, the most important first.
-
-    people: their ids. query: a further filter for the stories.
+    """Return the main events about some people in the latest month that has any, the most important first.
 
     So somebody who was last in the news in March gets the events of that time. For somebody who is in the news, the
     month ends now, which saves a request.
+    people: their ids. query: a further filter for the stories.
     """
 
     def weigh_month(end: datetime, fade: Fade = no_fade) -> list[WeightedEvent]:
@@ -78,10 +77,11 @@ def weigh_events(
     max_stories: int = MAX_STORIES,
     skips_minor: bool = False,
 ) -> list[WeightedEvent]:
-    """The main events of the matching stories, the most important for these people first. Promotions are left out.
+    """Return the main events of the matching stories, the most important for these people first.
 
-    Each event keeps only the stories whose headline names one of the people, and is left out if it has none.
-    fade: what a story counts for, by its time of publication. skips_minor: see `RankingCriteria`.
+    Promotions are left out. Each event keeps only the stories whose headline names one of the people, and is left
+    out if it has none.
+    fade: gives a story's weight by its time of publication. skips_minor: see `RankingCriteria`.
     """
     news = all_of(query, Not(Exact("is", states.PROMOTION)))
     criteria = RankingCriteria(fade=fade, people=people, skips_minor=skips_minor)
@@ -94,15 +94,17 @@ def weigh_events(
 
 
 def current_hits(index: Index, people: Collection[str], now: datetime, query: Node) -> Iterator[Hit]:
-    """One story for each of the events that `find_current_events` returns."""
+    """Yield one hit for each of the current main events about these people, from `find_current_events`."""
     for event in vary(find_current_events(index, people, now, query)):
         yield Hit(event.stories[0], CURRENT_SCORE + event.weight)
 
 
 def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
-    """The best hits of a search. The one with its event's headline scores best in it, plus a bonus for current news.
+    """Re-sort the best hits of a search so that important and recent events come first.
 
-    asks_who: the search is a question such as "who broke up", so further events of one person get less.
+    In each event, the story with the event's headline gets the event's best score, plus a bonus for current news.
+    The result is empty if no hit has a date.
+    asks_who: the search is a question such as "who broke up", so further events of one person get a smaller bonus.
     """
     dated = [hit.story for hit in hits if hit.story.published]
     if not dated:
@@ -130,7 +132,10 @@ def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
 
 
 def _choose_answer(stories: Sequence[Story], answers: Collection[str]) -> Story:
-    """The story with the event's headline if it is one of the answers (ids), or else the most typical answer."""
+    """Return the story with the event's headline if it is one of the answers, or else the most typical answer.
+
+    answers: the ids of the stories that match the search well enough.
+    """
     lead = choose_headline(stories) if len(stories) > 1 else stories[0]
     if lead.id in answers:
         return lead

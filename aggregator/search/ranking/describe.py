@@ -32,7 +32,10 @@ FILLER_PENALTY = 0.5  # a review or a roundup, where others have the news
 
 
 def describe(id: str, members: Iterable[Member], now: datetime) -> Cluster:
-    """The summary of a cluster, with its heat at the time *now*. Raises ValueError if there are no members."""
+    """Build the summary of a cluster from its members, with its heat at the time *now*.
+
+    Raises ValueError if there are no members.
+    """
     stories = sorted(members, key=lambda member: (member.at, member.id))
     if not stories:
         raise ValueError(f"cluster {id!r} has no story; pass at least one")
@@ -56,9 +59,10 @@ def describe(id: str, members: Iterable[Member], now: datetime) -> Cluster:
 
 
 def choose_headline(stories: Iterable[Story], language: str | None = None) -> Story:
-    """The story with the most informative current headline. Raises ValueError if there are no stories.
+    """Return the story with the most informative headline that is still current.
 
-    language: the reader's. Without a story in it, the most common language is used.
+    language: the reader's language. If no story is in it, the most common language is used.
+    Raises ValueError if there are no stories.
     """
     by_id = {story.id: story for story in stories}
     members = sorted(map(Member.from_story, by_id.values()), key=lambda member: (member.at, member.id))
@@ -66,7 +70,10 @@ def choose_headline(stories: Iterable[Story], language: str | None = None) -> St
 
 
 def latest_account(story: Story, stories: Iterable[Story]) -> Story:
-    """The story, unless its outlet has reversed or overtaken it with another of these stories of its event."""
+    """Return the story of the same event with which the outlet has reversed or overtaken this one, if any.
+
+    Otherwise return the story itself.
+    """
     by_id = {other.id: other for other in stories if not other.is_withdrawn and not other.promotion}
     if not any(other.site == story.site and other.time > story.time for other in by_id.values()):
         return story
@@ -75,7 +82,7 @@ def latest_account(story: Story, stories: Iterable[Story]) -> Story:
 
 
 def heat(members: Iterable[Member], now: datetime) -> float:
-    """The number of outlets that cover an event, each discounted by the age of its latest story."""
+    """Return the number of outlets that cover an event, each discounted by the age of its latest story."""
     latest: dict[str, datetime] = {}
     for member in members:
         latest[member.outlet] = max(member.at, latest.get(member.outlet, member.at))
@@ -84,13 +91,19 @@ def heat(members: Iterable[Member], now: datetime) -> float:
 
 
 def main_happenings(happenings: Sequence[Sequence[str]]) -> tuple[str, ...]:
-    """The happenings of an event, from those of each of its stories."""
+    """Return the happenings of an event, which are those that a large enough share of its stories have.
+
+    happenings: those of each story.
+    """
     counts = Counter(kind for kinds in happenings for kind in kinds)
     return tuple(kind for kind in HAPPENINGS if counts[kind] and counts[kind] >= MIN_HAPPENING_SHARE * len(happenings))
 
 
 def main_thread(threads: Iterable[str | None]) -> str | None:
-    """The thread of an event, from that of each of its stories. They differ only while the event is being regrouped."""
+    """Return the thread of an event, which is the most common one among its stories, or None.
+
+    The stories' threads differ only while the event is being regrouped.
+    """
     counts = Counter(filter(None, threads))
     return max(counts, key=counts.__getitem__, default=None)
 
@@ -101,7 +114,11 @@ def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Memb
 
 
 def _choose_by_headlines(stories: Sequence[Member], language: str | None) -> Member:
-    """Withdrawn stories, promotions, duplicates and stories about others are chosen only if there is nothing else."""
+    """Choose the story whose headline best represents the event.
+
+    Withdrawn stories, promotions, duplicates and stories about other people are chosen only if there is nothing
+    else.
+    """
     languages = Counter(story.language for story in stories)
 
     def preference(story: Member) -> tuple[int, ...]:
@@ -123,7 +140,10 @@ def _choose_by_headlines(stories: Sequence[Member], language: str | None) -> Mem
 
 
 def _first_report(stories: Sequence[Member]) -> Member:
-    """An outlet reports the news first, and then the reactions and side stories. A rumour may come before it."""
+    """Return an outlet's first real report: the earliest story, preferring plain statements and major news.
+
+    An outlet reports the news first, and then the reactions and side stories. A rumour may come before the report.
+    """
 
     def preference(story: Member) -> tuple[bool, ...]:
         is_plain = not any(has_wording(story.title, wording) for wording in ("reaction", "filler"))
@@ -143,7 +163,7 @@ def _best_story(stories: Sequence[Member], credited: set[str]) -> Member:
 
 
 def _about_main_people(stories: list[Member]) -> list[Member]:
-    """Without the stories that are only about others, if most are about the same person."""
+    """Leave out the stories that are only about other people, if most of the stories are about the same person."""
     subjects = [set(whose_news(story)) for story in stories]
     counts = Counter(id for ids in subjects for id in ids)
     main = {id for id, count in counts.items() if 2 * count > len(stories)}
@@ -151,7 +171,7 @@ def _about_main_people(stories: list[Member]) -> list[Member]:
 
 
 def _credited_outlets(stories: Sequence[Member]) -> set[str]:
-    """The ids of the outlets that other outlets credit, or their names if they are not listed."""
+    """Return the ids of the outlets that other outlets credit, or their names if they are not listed."""
     credits = (credit for story in stories for credit in story.credits if not credit.self_credit)
     return {credit.outlet_id or credit.outlet.casefold() for credit in credits}
 
@@ -166,7 +186,10 @@ def _source_bonus(story: Member, credited: set[str]) -> float:
 
 
 def _hidden_major_news(lead: Member, stories: Sequence[Member]) -> Member | None:
-    """The best headline of the event's major news, if the lead is a side story that doesn't even mention it."""
+    """Return the story with the best headline of the event's major news if the lead hides it, or else None.
+
+    The lead hides the news if it is a side story that doesn't even mention it.
+    """
     if not is_side_story(lead, stories):
         return None
     major = [story for story in stories if story.has_own_major and clarity(story.title) >= clarity(lead.title)]
@@ -177,7 +200,10 @@ def _hidden_major_news(lead: Member, stories: Sequence[Member]) -> Member | None
 
 
 def _merge_people(stories: Sequence[Member]) -> tuple[TaggedPerson, ...]:
-    """The people of all stories, by mean salience. Each has the role that most of their stories give them."""
+    """Return the people of all the stories, sorted by mean salience.
+
+    Each has the role that most of their stories give them.
+    """
     tags_by_person: dict[str, list[TaggedPerson]] = defaultdict(list)
     for story in stories:
         for person in story.people:

@@ -84,7 +84,7 @@ def no_fade(_: datetime) -> float:
 
 
 def fade_from(now: datetime, half_life: timedelta = NEWS_HALF_LIFE) -> Fade:
-    """A story counts 1 at this time, and half as much for each half-life that it is older."""
+    """Return a function that weighs a story by its publication time: 1 at *now*, and half for each half-life older."""
     return lambda published: float(0.5 ** max(0.0, (now - published) / half_life))
 
 
@@ -108,7 +108,7 @@ class RankingCriteria:
 def rank_events(
     index: Index, query: Node, criteria: RankingCriteria, budget: ReadingBudget = DAY_BUDGET
 ) -> list[WeightedEvent]:
-    """The events of the matching stories, the most important first. Withdrawn stories don't count.
+    """Return the events of the matching stories, the most important first. Withdrawn stories don't count.
 
     Only the likely top events are read. The others are returned without stories, and with an estimated weight.
     """
@@ -138,7 +138,10 @@ def rank_samples(
     criteria: RankingCriteria,
     budget: ReadingBudget,
 ) -> list[WeightedEvent]:
-    """Like `rank_stories`, but the stories of these events that the budget has left unread count too."""
+    """Rank events from samples of their stories, scaling up the weight of those that were only partly read.
+
+    This is like `rank_stories`, but the stories that the budget has left unread count too.
+    """
     by_id = {event.id: event for event in rank_stories(index, stories, criteria)}
     events = []
     for bucket in buckets:
@@ -149,7 +152,10 @@ def rank_samples(
 
 
 def rank_stories(index: Index, stories: Iterable[Story], criteria: RankingCriteria) -> list[WeightedEvent]:
-    """The second half of `rank_events`, for stories that are already loaded. An event needs more than duplicates."""
+    """Group stories that are already loaded into events, and return these with the most important first.
+
+    This is the second half of `rank_events`. An event that has only duplicates is left out.
+    """
     groups = group_by_event(sorted((story for story in stories if not story.is_withdrawn), key=_story_key))
     events = [
         _weigh(id, members, criteria)
@@ -180,13 +186,16 @@ def find_top_event_ids(index: Index, query: Node, now: datetime, gazetteer: Gaze
 
 
 def latest_time(index: Index, query: Node, now: datetime) -> datetime | None:
-    """That of the newest matching story that was published by now. None if there is none."""
+    """Return the time of the newest matching story that was published by now, or None if there is none."""
     hits = index.search(Search(all_of(query, Between(None, now)), "newest", 1, headlines_only=True)).hits
     return hits[0].story.time if hits else None
 
 
 def politics_discount(event: WeightedEvent, gazetteer: Gazetteer | None) -> float:
-    """The `discount` of an event."""
+    """Return the factor by which an event's weight is reduced for being politics, which is its `discount`.
+
+    It is 1 without a gazetteer, and for an event that has few outlets or no thread.
+    """
     if gazetteer is None or event.outlet_count < MIN_LEADING_OUTLETS or not event.thread:
         return 1.0
     return news_weight(event.stories, gazetteer) / news_weight(event.stories)
@@ -200,7 +209,10 @@ def fade_estimates(buckets: Sequence[ValueBucket], weights: Mapping[str, float],
 def _estimate(
     index: Index, query: Node, buckets: Sequence[ValueBucket], fade: Fade, budget: ReadingBudget
 ) -> Mapping[str, float]:
-    """If all events can be read, their estimates don't matter, and two aggregations are saved."""
+    """Estimate the weight of each event without reading its stories, faded by age.
+
+    If all events can be read, their estimates don't matter, so two aggregations are skipped.
+    """
     weights = {bucket.value: 1.0 for bucket in buckets}
     if not budget.covers(buckets):
         weights = estimate_weights(index, query, buckets)
@@ -216,14 +228,14 @@ def _weigh(id: str, stories: Sequence[Story], criteria: RankingCriteria, *, is_n
 
 
 def _salience(story: Story, people: Collection[str]) -> float:
-    """1 if there are no people to weigh by."""
+    """Return the highest salience of these people in the story, or 1 if no people are given."""
     if not people:
         return 1.0
     return max((person.salience for person in story.people if person.id in people), default=0.0)
 
 
 def _count_earlier(index: Index, events: Sequence[WeightedEvent], start: datetime) -> dict[str, int]:
-    """The number of stories from before the start, for those of the events that have any."""
+    """Count each event's stories from before the start. Events without any are left out."""
     if not events:
         return {}
     query = all_of(any_of(Exact("cluster", event.id) for event in events), Between(None, start))
@@ -240,7 +252,10 @@ def _with_earlier(event: WeightedEvent, earlier: int, criteria: RankingCriteria)
 
 
 def _discount_formats(index: Index, events: Sequence[WeightedEvent]) -> list[WeightedEvent]:
-    """An event that has a happening or a second outlet is no site's format. Its first story stands for the others."""
+    """Return the events with a lower weight for those that are a site's recurring format, such as a daily quiz.
+
+    An event that has a happening or a second outlet is never one. Only an event's first story is checked.
+    """
     lone = (event.stories for event in events[:MAX_CHECKED_FOR_FORMATS] if event.outlet_count == 1)
     firsts = [stories[0] for stories in lone if not any(story.happenings for story in stories)]
     formats = find_formats(index, firsts)
@@ -249,7 +264,10 @@ def _discount_formats(index: Index, events: Sequence[WeightedEvent]) -> list[Wei
 
 
 def _sort_key(event: WeightedEvent) -> tuple[float, bool, float, str]:
-    """Of equal events, one about a celebrity comes first, and then the latest."""
+    """Return the key that sorts events by weight, the highest first.
+
+    Of equal events, one about a celebrity comes first, and then the latest.
+    """
     latest = event.stories[-1].time if event.stories else event.started
     return -event.weight, not event.subjects, -latest.timestamp() if latest else 0, event.id
 

@@ -26,10 +26,10 @@ WordPair = tuple[str, str]
 
 
 def find_formats(index: Index, stories: Sequence[Story]) -> set[str]:
-    """The ids of those stories that belong to a recurring format. It takes one query.
+    """Return the ids of those stories that belong to a recurring format, such as a daily quiz.
 
-    A format is a pair of words, not a name, with which one site begins or ends headlines on many days, and under which
-    hardly anything happens. A story that has a happening never belongs to one.
+    A format is a pair of words, not a name, with which one site begins or ends headlines on many days, and under
+    which hardly anything happens. A story that has a happening never belongs to one. This takes one query.
     """
     edges = {story.id: _edges(story) for story in stories if not story.happenings}
     stories = [story for story in stories if edges.get(story.id)]
@@ -49,7 +49,11 @@ def find_formats(index: Index, stories: Sequence[Story]) -> set[str]:
 
 
 def _is_format(pair: WordPair, uses: Sequence[Story]) -> bool:
-    """uses: the stories of one site whose headline has the pair anywhere."""
+    """Return whether a word pair marks a recurring format: it begins or ends a site's headlines on many days.
+
+    It must seldom stand elsewhere in a headline, and few of those stories may have a happening.
+    uses: the stories of one site whose headline has the pair anywhere.
+    """
     at_edge = [story for story in uses if pair in _outer_pairs(story.title)]
     return (
         len({story.time.date() for story in at_edge}) >= MIN_DAYS
@@ -64,7 +68,7 @@ def _match_pairs(site: str, pairs: set[WordPair]) -> Node:
 
 
 def _edges(story: Story) -> set[WordPair]:
-    """The first and the last two words of the headline, unless one of them is part of a name."""
+    """Return the first two and the last two words of the headline, leaving out a pair with part of a name."""
     names = (*(mention.text for mention in title_mentions(story)), *(person.name for person in story.names))
     name_words = set(_words(" ".join(names)))
     return {pair for pair in _outer_pairs(story.title) if name_words.isdisjoint(pair) and pair != (NUMBER, NUMBER)}

@@ -29,7 +29,10 @@ _COMMON_WORD = re.compile(r"\b[a-z]{3,}")  # in lower case, so not a name
 
 
 def weigh_by_interest(event: WeightedEvent, reader: ReaderProfile) -> float:
-    """The event's weight, corrected by its headlines. That needs a gazetteer, and English stories."""
+    """Return the event's weight, adjusted by how interesting a model rates its headlines.
+
+    Without a gazetteer, or if a story is not in English, the weight is unchanged.
+    """
     if reader.gazetteer is None or any(is_foreign(story, "en") for story in event.stories):
         return event.weight
     reports = distinct_reports(event.stories)
@@ -43,7 +46,10 @@ def weigh_by_interest(event: WeightedEvent, reader: ReaderProfile) -> float:
 
 
 def extract_features(story: Story, gazetteer: Gazetteer) -> set[str]:
-    """Names are masked, so that a headline scores by what it reports."""
+    """Return the features of a story's headline, opening and tags that the interest model scores.
+
+    Names are masked, so that a headline scores by what it reports.
+    """
     title, mentions = story.title[:MAX_CHARS], title_mentions(story)
     names = (*(mention.text for mention in mentions), *(person.name for person in story.names))
     for name in sorted(names, key=len, reverse=True):

@@ -21,7 +21,10 @@ MIN_SHARE = 0.5
 def drop_repeats(
     slots: Iterable[Slot], clusters: Mapping[str, Sequence[Story]], language: str, max_links: int
 ) -> Iterator[Slot]:
-    """The slots that have news of their own, each with its first links that do. A denial is never a repeat."""
+    """Yield the digest slots that don't repeat earlier news of their thread, each with its first links that don't.
+
+    A denial is never a repeat.
+    """
     shown: dict[str, list[Story]] = defaultdict(list)  # by thread
 
     def admit(id: str, *, is_link: bool) -> bool:

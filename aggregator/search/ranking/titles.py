@@ -25,9 +25,10 @@ MAJOR_BONUS = 0.25  # for naming a death, an engagement or the like, where other
 
 
 def choose_title(stories: Sequence[Story]) -> Story:
-    """The story whose headline starts with the main person, says that the main happening is theirs, and came early.
+    """Choose the story whose headline is the best title for a thread.
 
-    The headline of an event that many outlets report is preferred.
+    The best headline starts with the main person, says that the main happening is theirs, and came early. The
+    headline of an event that many outlets report is preferred.
     stories: those of the thread's largest events; at least one.
     """
     quotable = [story for story in stories if not story.is_withdrawn and not story.duplicate_of] or stories
@@ -57,8 +58,9 @@ def choose_title(stories: Sequence[Story]) -> Story:
 
 
 def best_title(titles: Sequence[str], major: Container[int] = (), bonuses: Sequence[float] = ()) -> int:
-    """The position of the best of an event's titles, which are in order of publication. The earliest wins a tie.
+    """Return the position of the best of an event's titles. The earliest wins a tie.
 
+    titles: in order of publication.
     major: the positions of the titles that have a major happening. bonuses: added to the score of each title.
     """
     if len(titles) == 1:
@@ -76,7 +78,10 @@ def best_title(titles: Sequence[str], major: Container[int] = (), bonuses: Seque
 
 
 def _subject_score(story: Story, people: Mapping[str, float]) -> float:
-    """The importance of the person with whom a headline starts, 0..1. Half for "NAME's mother" and the like."""
+    """Return the importance, from 0 to 1, of the person with whom a headline starts.
+
+    It is halved for "NAME's mother" and the like.
+    """
     first = min(title_mentions(story), key=lambda mention: mention.start, default=None)
     if first is None or first.start > MAX_SUBJECT_OFFSET:
         return 0.0
@@ -85,6 +90,6 @@ def _subject_score(story: Story, people: Mapping[str, float]) -> float:
 
 
 def _relative(counts: Counter[str]) -> dict[str, float]:
-    """Each count as a share of the highest."""
+    """Return each count as a share of the highest."""
     highest = max(counts.values(), default=1)
     return {key: count / highest for key, count in counts.items()}

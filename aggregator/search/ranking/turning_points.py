@@ -33,7 +33,11 @@ class RatedEvent:
 
     @classmethod
     def from_stories(cls, event_id: str, stories: Sequence[Story], people: Collection[str], title: Story) -> Self:
-        """stories: at least one. people: the ids of the thread's main people. title: the story with its title."""
+        """Build an event of a thread from its stories, and weigh it as a possible turning point.
+
+        stories: at least one. people: the ids of the thread's main people.
+        title: the story whose headline is the thread's title.
+        """
         quotable = [story for story in stories if not story.is_withdrawn] or stories
         lead = title if title in stories else choose_headline(quotable)
         event = ThreadEvent(
@@ -55,9 +59,10 @@ class RatedEvent:
 
 
 def choose_turning_points(events: Sequence[RatedEvent], title: RatedEvent) -> tuple[ThreadEvent, ...]:
-    """The main events, newest first, each with the minor ones that followed it as `related`.
+    """Return the main events of a thread, newest first, each with the minor ones that followed it as `related`.
 
-    They are the title's event, the main one of the last days, and then the heaviest that add a new day and new words.
+    They are the title's event, the main one of the last days, and then the most important ones that add a new day
+    and new words.
     """
     events = sorted(events, key=lambda rated: (rated.event.at, rated.event.id))
     count = min(max(len(events) // EVENTS_PER_TURNING_POINT, MIN_TURNING_POINTS), MAX_TURNING_POINTS, len(events))

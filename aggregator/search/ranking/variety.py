@@ -31,7 +31,11 @@ class Slot:
 def choose_varied[T: WeightedEvent](
     events: Iterable[T], discount: Callable[[T, Sequence[T]], float | None]
 ) -> Iterator[tuple[T, float]]:
-    """Again and again, the event that is heaviest after its discount, with that weight. events: the heaviest first."""
+    """Yield events one by one, each time the one with the highest discounted weight, together with that weight.
+
+    events: sorted by weight, the highest first.
+    discount: returns an event's factor, given the events chosen so far, or None to pass over it.
+    """
     waiting = list(events)
     chosen: list[T] = []
     while True:
@@ -49,8 +53,9 @@ def choose_varied[T: WeightedEvent](
 
 
 def line_up(events: Iterable[WeightedEvent], top: int) -> list[Slot]:
-    """For a front page or a digest: every event once, in a slot or beneath one. Equal events keep their order.
+    """Arrange events into the slots of a front page or a digest, each event once, in a slot or beneath one.
 
+    Equal events keep their order.
     top: the number of slots that are chosen for variety. Only among these can a thread have a second slot.
     """
     ranked = _add_thread_weights(sorted(events, key=lambda event: -event.weight))
@@ -60,9 +65,11 @@ def line_up(events: Iterable[WeightedEvent], top: int) -> list[Slot]:
 
 
 def vary(events: Iterable[WeightedEvent], *, by_wording: bool = False) -> Iterator[WeightedEvent]:
-    """For a list about one person: each event with its reduced weight, and with its lead as its first story.
+    """Reorder the events of a list about one person, so that threads, outlets and wording vary.
 
-    events: the heaviest first. by_wording: be stricter about headlines that resemble an earlier one, for a short list.
+    Each event is yielded with its reduced weight, and with its lead as its first story.
+    events: sorted by weight, the highest first.
+    by_wording: be stricter about headlines that resemble an earlier one, for a short list.
     """
     word_factor = SHORT_LIST_WORD_FACTOR if by_wording else SHARED_WORD_FACTOR
 

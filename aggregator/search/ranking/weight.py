@@ -52,11 +52,12 @@ _RELATION = re.compile(r"['’]s? (?:[\w-]+,? ){1,2}")
 
 
 def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, people: Collection[str] = ()) -> float:
-    """About the number of outlets, and up to twice that if the news is a death, an arrest, a wedding or the like.
+    """Return how important an event is as news, which is about the number of outlets that report it.
 
-    An outlet counts by its best story, so another story never makes an event lighter. Copies add nothing.
-    It is less for promotions, regular columns, politics, stories about nobody and side mentions, and halved if every
-    headline teases. Without a gazetteer, politics is not recognised. 0 if there are no stories.
+    It is up to twice that if the news is a death, an arrest, a wedding or the like. An outlet counts by its best
+    story, so another story never lowers the weight. Copies add nothing.
+    It is less for promotions, regular columns, politics, stories about nobody and side mentions, and is halved if
+    every headline teases. Without a gazetteer, politics is not recognised. It is 0 if there are no stories.
     people: the ids of those for whom it is weighed; by default, whomever each story is about.
     """
     if not stories:
@@ -103,13 +104,16 @@ def _is_feature(story: Story) -> bool:
 
 
 def _headline_names_unlisted_subject(story: Story) -> bool:
-    """Whether the story is about somebody who is not in the gazetteer, and its headline has at least their surname."""
+    """Return whether the story is about somebody not in the gazetteer, and its headline has at least their surname."""
     names = (surname(person.name) or key(person.name) for person in story.names if person.role == "about")
     return any(f" {name} " in f" {key(story.title)} " for name in names)
 
 
 def _is_side_mention(story: Story, people: Collection[str]) -> bool:
-    """Whether a headline names these people, or anybody, only late or to introduce another: "A's wife B goes out"."""
+    """Return whether a headline names these people, or anybody, only late or only to introduce somebody else.
+
+    An example is A in "A's wife B goes out".
+    """
     mentions = title_mentions(story)
     first = next((mention for mention in mentions if not people or mention.person in people), None)
     if first is None:
@@ -121,7 +125,7 @@ def _is_side_mention(story: Story, people: Collection[str]) -> bool:
 
 
 def _is_politics(story: Story, gazetteer: Gazetteer, occupations: Collection[str]) -> bool:
-    """Whether a story names a politician and is only about people with these main occupations."""
+    """Return whether a story names a politician and is only about people with these main occupations."""
     names_politician = False
     for person in story.people:
         occupation = _main_occupation(gazetteer, person.id)

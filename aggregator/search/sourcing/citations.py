@@ -23,33 +23,33 @@ class CitationGroup:
 
 
 def cite(story: Story) -> Citation | None:
-    """The evidence of a story with its outlet and time. None if it has none."""
+    """Return the evidence of a story together with its outlet and time, or None if it has no evidence."""
     if story.evidence is None:
         return None
     return Citation(story.evidence, story.id, story.site, story.url, story.time, evidence_start=story.evidence_start)
 
 
 def latest_denial(citations: Iterable[Citation | None]) -> Citation | None:
-    """The most recent citation that reports a denial, if there is one.
+    """Return the most recent citation that reports a denial, or None.
 
-    A denial in a headline or an opening comes before any that stands further down, which may be about something else.
+    A denial in a headline or an opening is preferred to one further down, which may be about something else.
     """
     denials = [citation for citation in citations if citation and citation.evidence.label == "denial"]
     return max(denials, key=lambda citation: (has_red_label(citation), citation.at, citation.story), default=None)
 
 
 def denial_of(shown: Story, stories: Iterable[Story]) -> Citation | None:
-    """The latest denial, among the stories of its event, of what the headline of *shown* claims."""
+    """Return the latest denial of what the headline of *shown* claims, among the stories of its event, or None."""
     return latest_denial(cite(story) for story in stories if not story.is_withdrawn and denies(story, shown))
 
 
 def choose_citation(stories: Iterable[Story], shown: Story) -> Citation | None:
-    """For a list of events: the latest denial of the story that is shown, otherwise its own evidence."""
+    """Return the citation for a story in a list of events: the latest denial of it, or else its own evidence."""
     return denial_of(shown, stories) or cite(shown)
 
 
 def group_citations(stories: Iterable[Story]) -> tuple[CitationGroup, ...]:
-    """The evidence of an event's stories, oldest first, with repeats of one source folded into the earliest.
+    """Return the evidence of an event's stories, oldest first, with repeats of a source grouped under the earliest.
 
     Stories that their outlet has taken down or retracted are left out.
     """
@@ -67,9 +67,9 @@ def group_citations(stories: Iterable[Story]) -> tuple[CitationGroup, ...]:
 
 
 def group_shown_citations(stories: Iterable[Story]) -> tuple[CitationGroup, ...]:
-    """Like `group_citations`, with only the labels that readers see.
+    """Group the evidence of an event's stories like `group_citations`, but only for the labels that readers see.
 
-    Only labels with the same heading are folded, so that a plain heading never hides a red one.
+    Only labels with the same heading are grouped, so that a plain heading never hides a red one.
     """
     by_heading: dict[str, list[Story]] = defaultdict(list)
     for story in stories:
@@ -80,12 +80,12 @@ def group_shown_citations(stories: Iterable[Story]) -> tuple[CitationGroup, ...]
 
 
 def compact_name(name: str) -> str:
-    """An outlet's name as it would appear in a domain: "The Daily Mail" becomes "dailymail"."""
+    """Return an outlet's name as it would appear in a domain: "The Daily Mail" becomes "dailymail"."""
     return "".join(filter(str.isalnum, key(name))).removeprefix("the")
 
 
 def credited_outlet(story: Story) -> str:
-    """The other outlet that the evidence sentence of a story credits. Empty if it credits none."""
+    """Return the other outlet that a story's evidence sentence credits, or an empty string if it credits none."""
     if story.evidence is None:
         return ""
     field, sentence = story.evidence.field, story.evidence.sentence

@@ -17,7 +17,10 @@ ReportsByOutlet = Mapping[str, Sequence[OutletReport]]
 
 
 def analyse_coverage(cluster: str, stories: Sequence[Story], outlets: Outlets, zone: tzinfo = UTC) -> Coverage:
-    """cluster: its id. stories: at least one. zone: the time zone of the times in the explanations."""
+    """Work out the origin, the timeline and the credit graph of an event from its stories.
+
+    cluster: the event's id. stories: at least one. zone: the time zone of the times in the explanations.
+    """
     reports = build_reports(stories, outlets)
     by_outlet = defaultdict(list)
     for report in reports:
@@ -38,7 +41,10 @@ def analyse_coverage(cluster: str, stories: Sequence[Story], outlets: Outlets, z
 def _build_entries(
     reports: Sequence[OutletReport], by_outlet: ReportsByOutlet, origin: Origin
 ) -> dict[str, TimelineEntry]:
-    """The entries by story id. Each story is compared with the original and with everything published before it."""
+    """Build the timeline entry of each story, by story id.
+
+    Each story is compared with the original and with everything published before it.
+    """
     by_id = {report.id: report for report in reports}
     original = by_id.get(origin.story or origin.earliest or "")
     tracker = NoveltyTracker()
@@ -76,7 +82,7 @@ def _build_entries(
 
 
 def _credited_story(report: OutletReport, outlet: str, by_outlet: ReportsByOutlet) -> OutletReport | None:
-    """The first story of a credited outlet that can have been published before the report that credits it."""
+    """Return the credited outlet's first story that may have come before the report that credits it, or None."""
     return next((other for other in by_outlet.get(outlet, ()) if not report.time.is_surely_before(other.time)), None)
 
 

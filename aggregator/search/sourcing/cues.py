@@ -43,7 +43,7 @@ FROM_DOCUMENT = re.compile(
 
 
 def join_names(names: Sequence[str]) -> str:
-    """The names as an English list: "A, B and C"."""
+    """Join names into an English list: "A, B and C"."""
     if len(names) < 2:
         return "".join(names)
     return f"{', '.join(names[:-1])} and {names[-1]}"

@@ -35,10 +35,10 @@ class LabelledStory(TaggedStory, Protocol):
 
 
 def denies(story: LabelledStory, shown: LabelledStory) -> bool:
-    """Whether a story reports a denial of what the headline of *shown*, a story of the same event, claims.
+    """Return whether a story reports a denial of what the headline of *shown*, a story of the same event, claims.
 
-    They must share words. Fewer will do for an accusation or a rumour, which is unfair to show without its denial,
-    and if the other headline denies the same major happening, such as a split, and not one of its details.
+    They must share words. Fewer are enough for an accusation or a rumour, which is unfair to show without its
+    denial, and if the other headline denies the same major happening, such as a split, and not one of its details.
     """
     if story.evidence is None or story.evidence.label != "denial":
         return False

@@ -10,7 +10,10 @@ _ENTITIES = str.maketrans({"#": "#35;", '"': "#quot;", "<": "#lt;", ">": "#gt;",
 
 
 def mermaid(coverage: Coverage) -> Iterator[str]:
-    """The lines of the chart. Stories are boxes. An outlet is a rounded box, unless its own story is in the chart."""
+    """Yield the lines of a Mermaid flowchart that shows who credits whom in an event.
+
+    Stories are boxes. An outlet is a rounded box, unless its own story is in the chart.
+    """
     edges = _without_redundant_edges(coverage)
     targets = {edge.target for edge in edges}
     chart_ids = {entry.story: f"s{number}" for number, entry in enumerate(coverage.timeline, 1)}

@@ -88,7 +88,10 @@ class NoveltyTracker:
 
 
 def _find_credited_spans(report: OutletReport, passage: Passage) -> tuple[Span, ...]:
-    """The names and claims of credited outlets in the body, and every quotation after the first credit."""
+    """Return the spans of the body that a story credits to other outlets.
+
+    They are the names and claims of those outlets, and every quotation after the first credit.
+    """
     if not report.attributions:
         return ()
     spans = []
@@ -117,7 +120,7 @@ def _is_reworded(sentence: ShingledText, followed_words: frozenset[bytes]) -> bo
 
 
 def _find_sources(passage: Passage, sentence: Span) -> Iterator[str]:
-    """The kinds of source that a sentence cites, as phrases."""
+    """Yield the kinds of source that a sentence cites, as phrases such as "a document"."""
     for quotation in passage.quotations_near(sentence.start + 1, sentence.end - 1, 0):
         word_count = len(passage.original[quotation.start : quotation.end].split())
         if quotation.start < sentence.end and word_count >= MIN_QUOTATION_WORDS:

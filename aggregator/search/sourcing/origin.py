@@ -31,7 +31,10 @@ Crediting = dict[str, list[OutletReport]]  # the reports that credit an outlet f
 
 
 def find_origin(reports: Sequence[OutletReport], zone: tzinfo = UTC) -> Origin:
-    """reports: at least one, in order of publication. zone: the time zone of the times in the explanation."""
+    """Work out where the news of an event came from, with an explanation for readers.
+
+    reports: at least one, in order of publication. zone: the time zone of the times in the explanation.
+    """
     origin = _choose_origin(reports, zone)
     own_reports = (report for report in reports if report.outlet == origin.outlet or report.id == origin.earliest)
     first = next(own_reports, None)
@@ -62,7 +65,7 @@ def _choose_origin(reports: Sequence[OutletReport], zone: tzinfo) -> Origin:
 
 
 def without_time(reason: str) -> str:
-    """The reason of an origin without its time, for readers whose time zone is unknown."""
+    """Remove the time from the explanation of an origin, for readers whose time zone is unknown."""
     return _TIME_PHRASE.sub("", reason)
 
 
@@ -86,7 +89,10 @@ def _drop_outliers(reports: Sequence[OutletReport]) -> list[OutletReport]:
 
 
 def _collect_credits(reports: Iterable[OutletReport]) -> Crediting:
-    """Further down in a lead, a credit may be for a detail. It counts only if a second outlet gives it too."""
+    """Return the reports that credit each outlet for the news, by the id of the credited outlet.
+
+    A credit further down in a lead may be for a detail, so it counts only if a second outlet gives it too.
+    """
     crediting: Crediting = defaultdict(list)
     for report in reports:
         for credit in report.sources:
@@ -100,7 +106,7 @@ def _collect_credits(reports: Iterable[OutletReport]) -> Crediting:
 
 
 def _most_credited(crediting: Crediting, reports: Sequence[OutletReport]) -> list[str]:
-    """The ids of the outlets with the most credits. In a tie, the earliest that has a story here wins.
+    """Return the ids of the outlets with the most credits. In a tie, the earliest that has a story here wins.
 
     A single credit may be for a detail, so it counts only if it is in the first story or in half of the stories.
     """
@@ -116,7 +122,7 @@ def _most_credited(crediting: Crediting, reports: Sequence[OutletReport]) -> lis
 
 
 def _follow_credits(outlet: str, crediting: Crediting, reports: Sequence[OutletReport]) -> str:
-    """The outlet at the end of the chain of credits that starts at *outlet*. In a cycle, that outlet itself."""
+    """Return the outlet at the end of the chain of credits that starts at *outlet*, or *outlet* if it is a cycle."""
     chain = [outlet]
     while True:
         report = next((report for report in reports if report.outlet == chain[-1]), None)
@@ -131,7 +137,7 @@ def _follow_credits(outlet: str, crediting: Crediting, reports: Sequence[OutletR
 
 
 def _credited_origin(outlet: str, crediting: Crediting, reports: Sequence[OutletReport], zone: tzinfo) -> Origin:
-    """The credited outlet, with its own story unless that was published after one of the credits."""
+    """Build the origin for a credited outlet, with its own story unless that was published after a credit to it."""
     creditors = crediting[outlet]
     report = next((report for report in reports if report.outlet == outlet), None)
     if report is None or any(creditor.time.is_surely_before(report.time) for creditor in creditors):
@@ -143,7 +149,10 @@ def _credited_origin(outlet: str, crediting: Crediting, reports: Sequence[Outlet
 def _origin_by_credits(
     outlet: str, name: str, creditors: Sequence[OutletReport], *, story: str | None = None, when: str = ""
 ) -> Origin:
-    """The credited outlet. If too few outlets credit it, the reason says only who credits whom."""
+    """Build an origin that names the credited outlet, and explains who credits it.
+
+    If too few outlets credit it, the explanation says only who credits whom, and not that it was first.
+    """
     names = list(dict.fromkeys(report.name for report in creditors))
     if len(names) < MIN_CREDITING_OUTLETS:
         return Origin(f"{join_names(names)} credits {name}", story, outlet, name)
@@ -153,7 +162,7 @@ def _origin_by_credits(
 
 
 def _post_origin(reports: Sequence[OutletReport], zone: tzinfo) -> Origin | None:
-    """The platform, if many stories cite a post on it."""
+    """Return a social media platform as the origin if many stories cite a post on it, or else None."""
     posts = [credit for report in reports for credit in report.credits if credit.is_platform]
     counts = Counter(credit.outlet for credit in posts)
     platform, count = max(counts.items(), key=lambda item: (item[1], item[0]), default=("", 0))
@@ -166,7 +175,10 @@ def _post_origin(reports: Sequence[OutletReport], zone: tzinfo) -> Origin | None
 
 
 def _contested_origin(reports: Sequence[OutletReport], crediting: Crediting) -> Origin | None:
-    """One story credits another outlet than the earliest. Half of such credits are for the news, half for a detail."""
+    """Return an unclear origin if a story credits an outlet other than the earliest, or else None.
+
+    Half of such credits are for the news, and half for a detail.
+    """
     earliest = reports[0]
     if not crediting or earliest.outlet in crediting:
         return None
@@ -178,7 +190,7 @@ def _contested_origin(reports: Sequence[OutletReport], crediting: Crediting) -> 
 
 
 def _linked_origin(earliest: OutletReport, reports: Sequence[OutletReport]) -> Origin | None:
-    """The outlet that a canonical link names as the original of the earliest story.
+    """Return as the origin the outlet that a canonical link names as the earliest story's original, or None.
 
     A reprint of a later story says who wrote that story, not who had the news first.
     """
@@ -195,7 +207,7 @@ def _linked_origin(earliest: OutletReport, reports: Sequence[OutletReport]) -> O
 
 
 def _earliest_origin(reports: Sequence[OutletReport], crediting: Crediting, zone: tzinfo) -> Origin:
-    """The earliest story, by its own time or else by when we saw it."""
+    """Build the origin from the earliest story, judged by its own time or else by when we saw it."""
     earliest = reports[0]
     ties = [report for report in reports if report.outlet != earliest.outlet and _is_tied(earliest, report, reports)]
     if ties:
@@ -216,13 +228,19 @@ def _tied_origin(reports: Sequence[OutletReport]) -> Origin:
 
 
 def _was_followed_up(report: OutletReport, reports: Sequence[OutletReport]) -> bool:
-    """Whether another outlet covered it within a day. If none did, it was different news."""
+    """Return whether another outlet covered a report's news within a day, or the event has no other outlet.
+
+    If the others took longer, the report was about different news.
+    """
     delays = [other.time.latest - report.time.latest for other in reports if other.outlet != report.outlet]
     return not delays or any(timedelta(0) <= delay <= DAY for delay in delays)
 
 
 def _is_tied(earliest: OutletReport, other: OutletReport, reports: Iterable[OutletReport]) -> bool:
-    """Whether the other story may be just as early. A stated time of day outranks the time of a fetch."""
+    """Return whether the other story may be just as early as the earliest.
+
+    A stated time of day outranks the time of a fetch.
+    """
     gap = other.time.latest - earliest.time.latest
     if earliest.time.is_exact:
         return other.time.is_exact and gap < MINUTE
@@ -235,7 +253,7 @@ def _is_tied(earliest: OutletReport, other: OutletReport, reports: Iterable[Outl
 
 
 def _describe_time(report: OutletReport, reports: Sequence[OutletReport], zone: tzinfo) -> str:
-    """A phrase such as ", at 14:02". It names the day if the stories span more than one."""
+    """Return a phrase such as ", at 14:02" for a report's time. It names the day if the stories span more than one."""
     local = report.time.latest.astimezone(zone)
     day = f" on {local.day} {local:%B}"
     if report.time.is_day:

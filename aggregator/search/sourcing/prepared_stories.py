@@ -78,7 +78,10 @@ class Publishers:
 
     @classmethod
     def of(cls, stories: Iterable[Story], outlets: Outlets) -> Publishers:
-        """An unlisted publisher is recognised by its own name, its site's name, and its domain."""
+        """Build the lookup for the publishers of these stories, including those that the outlet table lacks.
+
+        An unlisted publisher is recognised by its own name, its site's name, and its domain.
+        """
         unlisted: dict[str, str] = {}
         for story in stories:
             if outlets.find_by_url(story.canonical_url) is None:
@@ -88,34 +91,37 @@ class Publishers:
         return cls(outlets, unlisted)
 
     def of_story(self, story: Story) -> tuple[str, str]:
-        """The id and the name of the publisher. The id of an unlisted one is its domain."""
+        """Return the id and the name of a story's publisher. The id of an unlisted one is its domain."""
         outlet_id, _ = self.of_url(story.canonical_url)
         return outlet_id, outlet_name(story, self.outlets)
 
     def of_url(self, url: str) -> tuple[str, str]:
-        """The id and the name of the outlet at a URL. For an unlisted one, both are its domain."""
+        """Return the id and the name of the outlet at a URL. For an unlisted one, both are its domain."""
         if listed := self.outlets.find_by_url(url):
             return listed.id, listed.name
         return _domain(url), _domain(url)
 
     def of_credit(self, credit: Attribution) -> str:
-        """The id of a credited outlet. An unlisted one without a story here gets its normalised name."""
+        """Return the id of a credited outlet. For an unlisted one without a story here, that is its normalised name."""
         return credit.outlet_id or self.unlisted.get(_without_spaces(credit.outlet)) or key(credit.outlet)
 
     def kind(self, outlet: str) -> str:
-        """The kind of an outlet, such as "platform". Empty if it is unlisted."""
+        """Return the kind of an outlet, such as "platform", or an empty string if it is unlisted."""
         listed = self.outlets.entries.get(outlet)
         return listed.kind if listed else ""
 
     def reports_news(self, outlet: str, credit: Attribution) -> bool:
-        """Whether a credited outlet is a news outlet. An unknown place where somebody spoke is often a show."""
+        """Return whether a credited outlet is a news outlet.
+
+        An unknown place where somebody spoke doesn't count, because it is often a show.
+        """
         if outlet in self.outlets.entries:
             return self.kind(outlet) not in ON_AIR_KINDS or outlet in ON_AIR_NEWS
         return credit.kind != "named_person" or outlet in self.unlisted.values()
 
 
 def build_reports(stories: Sequence[Story], outlets: Outlets) -> tuple[OutletReport, ...]:
-    """One report for each story, in order of publication."""
+    """Build one report for each story, in order of publication."""
     publishers = Publishers.of(stories, outlets)
     times = {story.id: PublicationTime.of(story) for story in stories}
     originals = _find_originals(stories, times)
@@ -144,7 +150,7 @@ def _build_report(story: Story, time: PublicationTime, publishers: Publishers, c
 
 
 def _source_kinds(own: Iterable[Attribution]) -> tuple[str, ...]:
-    """The kinds of an outlet's own sources. What it "previously reported" is not a source."""
+    """Return the kinds of an outlet's own sources. What it "previously reported" is not a source."""
     kinds = (credit.kind for credit in own if credit.kind != "outlet_itself" or cues.OWN_FINDING.search(credit.cue))
     return tuple(dict.fromkeys(kinds))
 
@@ -166,7 +172,7 @@ def _merge_credits(outlet: str, credits: Sequence[Attribution], story: Story, pu
 
 
 def _is_for_the_news(credit: Attribution, story: Story, outlet_kind: str) -> bool:
-    """Whether the credit is for the news itself.
+    """Return whether the credit is for the news itself.
 
     It is not if it is for a picture, an old interview, background, or a broadcaster's own announcement.
     """
@@ -189,7 +195,7 @@ def _sentence_of(credit: Attribution, story: Story) -> str:
 
 
 def _find_originals(stories: Sequence[Story], times: Mapping[str, PublicationTime]) -> dict[str, str]:
-    """The id of the original, by the id of each duplicate.
+    """Map the id of each duplicate to the id of its original.
 
     The original is the stored one, unless a canonical link names another, or another is certainly older.
     """
@@ -214,5 +220,5 @@ def _domain(url: str) -> str:
 
 
 def _without_spaces(name: str) -> str:
-    """A name as it would appear in a domain."""
+    """Return a name as it would appear in a domain: in lower case, without spaces or a leading "the"."""
     return key(name).replace(" ", "").removeprefix("the")

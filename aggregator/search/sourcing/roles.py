@@ -22,9 +22,10 @@ _SOURCE_NOUNS = {
 def assign_role(
     report: OutletReport, novelty: Novelty, origin: Origin, reports: Mapping[str, OutletReport]
 ) -> tuple[Role, str]:
-    """The role, and a remark for readers. reports: all stories of the cluster, by id.
+    """Return the role of a story in the coverage of its event, and a remark on it for readers.
 
     There is no remark if we haven't read the story, or if it would compare an outlet with itself.
+    reports: all stories of the cluster, by id.
     """
     if report.id == origin.story:
         return "broke", origin.reason
@@ -39,7 +40,7 @@ def assign_role(
 def _follows_own_outlet(
     report: OutletReport, novelty: Novelty, origin: Origin, reports: Mapping[str, OutletReport]
 ) -> bool:
-    """Whether the story was compared with one of its own outlet, or there is no other outlet."""
+    """Return whether the story was compared with one of its own outlet, or the event has no other outlet."""
     compared = [report.copy_of] if report.copy_of else [origin.story or origin.earliest, novelty.repeated_story]
     own_stories = {id for id, other in reports.items() if other.outlet == report.outlet}
     return not own_stories.isdisjoint(compared) or 1 < len(own_stories) == len(reports)

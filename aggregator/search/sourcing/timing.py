@@ -33,7 +33,10 @@ class PublicationTime:
 
     @classmethod
     def of(cls, story: Story) -> Self:
-        """A date with low confidence, or after the first fetch, is rejected."""
+        """Estimate when a story was published, from its own date and the time at which it was first fetched.
+
+        A date that has low confidence, or is after the first fetch, is rejected.
+        """
         seen, dated = story.first_seen, story.published
         if dated is None:
             return cls(seen=seen, latest=seen)
@@ -55,11 +58,17 @@ class PublicationTime:
         return self.dated is not None and not self.is_day
 
     def is_surely_before(self, other: PublicationTime) -> bool:
-        """Never true if the other story has no date: it may have been out long before we saw it."""
+        """Return whether this story was certainly published before the other.
+
+        That is never so if the other story has no date, because it may have been out long before we saw it.
+        """
         return other.earliest is not None and self.latest + MINUTE <= other.earliest
 
 
 def _lacks_time_of_day(story: Story, dated: datetime) -> bool:
-    """Exactly midnight, in UTC or in the publisher's zone, is taken for a date without a time."""
+    """Return whether a story's date gives only the day, without a time.
+
+    Exactly midnight, in UTC or in the publisher's zone, is taken for a date without a time.
+    """
     local = dated + timedelta(minutes=story.published_offset or 0)
     return story.published_precision == "day" or time() in (dated.time(), local.time())

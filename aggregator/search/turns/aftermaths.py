@@ -148,7 +148,10 @@ def _is_grave(story: Story) -> bool:
 
 
 def _judge(shown: Story, stories: Sequence[Story]) -> Aftermath:
-    """An outcome comes before a denial, so "Quill acquitted" follows her arrest, and not "Quill denies fraud"."""
+    """Work out what became of the shown story's news: its outcomes, and the later story that overtakes it.
+
+    An outcome is preferred to a denial, so "Quill acquitted" follows her arrest, and not "Quill denies fraud".
+    """
     earlier = [story for story in stories if story.event_id == shown.event_id and story.time <= shown.time]
     later = [story for story in stories if story.time > shown.time]
     outcomes = tuple(story for story in later if _is_outcome(story, shown, earlier) and _is_report(story, shown))
@@ -168,7 +171,10 @@ def _choose_outcome(shown: Story, outcomes: Sequence[Story], earlier: Sequence[S
 
 
 def _is_report(story: Story, shown: Story) -> bool:
-    """After "Quill announces tour", "Quill cancels tour" is a report, but "Fans react to cancelled tour" is not."""
+    """Return whether a later story is a report on the shown story's subject, rather than a reaction or filler.
+
+    After "Quill announces tour", "Quill cancels tour" is a report, but "Fans react to cancelled tour" is not.
+    """
     if reports_survival(story, shown) or reports_survival(shown, story):
         return True
     if has_other_subject(story, shown):
@@ -185,7 +191,10 @@ def _is_own_step(story: Story, shown: Story) -> bool:
 
 
 def _is_outcome(later: Story, shown: Story, earlier: Sequence[Story]) -> bool:
-    """Both "Quill settles fraud lawsuit" and "Quill wins fraud lawsuit" are outcomes of "Quill sued for fraud"."""
+    """Return whether a later story is an outcome of the shown one, because it turns the news or is its next step.
+
+    Both "Quill settles fraud lawsuit" and "Quill wins fraud lawsuit" are outcomes of "Quill sued for fraud".
+    """
     return classify_turn(later, shown, earlier) is not None or is_next_step(later, shown, earlier)
 
 

@@ -98,7 +98,10 @@ def _match_deaths() -> Node:
 
 
 def _match_people(story: Story) -> tuple[Node, ...]:
-    """Many who die are not in the gazetteer, so the names of the headline count too."""
+    """Return a query for each person whose news the story tells, and for each name in its headline.
+
+    Many who die are not in the gazetteer, so the names in the headline count too.
+    """
     listed = (Exact("celebrity", id) for id in whose_news(story))
     return (*listed, *(Words(name, "title") for name in list_headline_names(story)))
 

@@ -34,9 +34,10 @@ _BY_SIZE = ("law", "engaged", "pregnant", "lawsuit", "married", "birth", "split"
 
 
 def find_development(stories: Sequence[Member]) -> list[Member]:
-    """The latest stories, if they agree on something new, and any reversal since. Otherwise it is empty.
+    """Return an event's latest stories if they agree on something new, and any reversal since, or else nothing.
 
-    A denial stays among them, because repeating a rumour doesn't answer it. stories: in order of publication.
+    A denial stays among them, because repeating a rumour doesn't answer it.
+    stories: in order of publication.
     """
     if len(stories) <= MIN_OUTLETS or stories[-MIN_OUTLETS].at - stories[0].at < MIN_DELAY:
         return []
@@ -54,7 +55,10 @@ def is_provisional(story: Story) -> bool:
 
 
 def find_next_step(stories: Sequence[Story], known: Sequence[Story]) -> tuple[Story, ...]:
-    """Those whose headlines agree on new words: two outlets on two, or three on one. A lone outlet needs no second."""
+    """Return the stories whose headlines agree on new words, which the known stories don't have.
+
+    Two outlets must agree on two words, or three outlets on one. If there is only one outlet, it needs no second.
+    """
     known_words = {word for story in known for text in (story.title, story.body[:MAX_CHARS]) for word in stems(text)}
     new = [(story, topic_words(story) - known_words) for story in stories]
     needed = min(MIN_OUTLETS, count_outlets((*stories, *known)))
@@ -70,8 +74,9 @@ def find_next_step(stories: Sequence[Story], known: Sequence[Story]) -> tuple[St
 
 
 def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
-    """The latest story with which the same outlet has reversed this one or reported bigger news, or else the story.
+    """Return the latest story with which the same outlet has reversed this one or reported bigger news.
 
+    If there is none, return the story itself.
     stories: those of the event, in order of publication.
     """
     is_alone = all(other.outlet == story.outlet for other in stories)
@@ -87,9 +92,10 @@ def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
 
 
 def find_overtaken(titles: Sequence[str]) -> set[int]:
-    """The positions of the titles that don't reflect the latest reversal, or a confirmation that followed it.
+    """Return the positions of the titles that don't reflect the latest reversal, or a confirmation after it.
 
-    titles: in order of publication. A later title without the reversal is overtaken too: outlets repeat old news.
+    A later title without the reversal is overtaken too, because outlets repeat old news.
+    titles: in order of publication.
     """
     reversals = set(find_reversals(titles))
     if not reversals or reversals.isdisjoint(central := find_central(titles)):
@@ -146,7 +152,10 @@ def _size(story: Member) -> int:
 
 
 def _find_groups(stories: Sequence[Member], reversals: Sequence[int]) -> Iterator[tuple[int, ...]]:
-    """The positions of headlines that share new words or a new major happening, or that outlast the last reversal."""
+    """Yield groups of headlines that may mark a new development, each as a tuple of positions.
+
+    The headlines of a group share new words or a new major happening, or go on after the last reversal.
+    """
     uses: dict[str, tuple[int, ...]] = defaultdict(tuple)
     for position, story in enumerate(stories):
         for word in (*stems(story.title), *(story.happenings if story.has_own_major else ())):
@@ -178,7 +187,7 @@ def _prevails(group: Sequence[int], stories: Sequence[Member]) -> bool:
 
 
 def _continues(story: Member, earlier: Sequence[Member]) -> bool:
-    """Whether a headline carries the news on, rather than teasing, reacting to it or turning to somebody else."""
+    """Return whether a headline carries the news on, rather than teasing, reacting or turning to somebody else."""
     if story.is_follow_up or clarity(story.title) <= -REACTION_PENALTY:
         return False
     known = {person.id for other in earlier for person in other.people}

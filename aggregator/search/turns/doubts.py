@@ -88,7 +88,10 @@ def _may_deny(story: Story, death: Story) -> bool:
 
 
 def _follows_report(story: Story, reports: Sequence[Story]) -> bool:
-    """The times may be equal, because some outlets give only a date, and some rewrite their own report."""
+    """Return whether a story is no earlier than one of the reports, and has a different headline from it.
+
+    The times may be equal, because some outlets give only a date, and some rewrite their own report.
+    """
     return any(report.time <= story.time and not _has_same_headline(report, story) for report in reports)
 
 

@@ -145,7 +145,10 @@ def _match_by_name(people: set[str], story: Story, other: Story) -> tuple[set[st
 
 
 def _doubts_death(story: Story) -> bool:
-    """In "Quill misreported dead: still alive, agent confirms", it is not her death that is confirmed."""
+    """Return whether a headline denies or doubts a death, or says that it is not confirmed.
+
+    In "Quill misreported dead: still alive, agent confirms", it is not her death that is confirmed.
+    """
     news = strip_background(story.title.lower())
     return is_reversal(news) or has_wording(news, "doubted death") or has_wording(story.title, "no confirmation")
 

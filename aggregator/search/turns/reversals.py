@@ -14,7 +14,7 @@ PAUSE = timedelta(hours=6)  # after this, any new word counts, and outlets know 
 
 
 def takes_back(title: str, earlier: Sequence[str]) -> bool:
-    """Whether a headline denies or calls off something, or negates what half of the earlier headlines say."""
+    """Return whether a headline denies or calls off something, or negates what half of the earlier headlines say."""
     if has_wording(title, "reversal"):
         return True
     claims = [other for other in earlier[:MAX_EARLIER_TITLES] if not is_negated(other)] if negated_words(title) else []
@@ -22,14 +22,18 @@ def takes_back(title: str, earlier: Sequence[str]) -> bool:
 
 
 def find_reversals(titles: Sequence[str]) -> list[int]:
-    """The positions of the titles that take back the news. titles: in order of publication."""
+    """Return the positions of the titles that take back the news.
+
+    titles: in order of publication.
+    """
     return [position for position, title in enumerate(titles) if takes_back(title, titles[:position])]
 
 
 def negates(title: str, other: str) -> bool:
-    """Whether the other headline has the negated word, or its happening, or differs only in that word.
+    """Return whether a headline negates what the other headline says.
 
-    So "is not dead" negates "dies", but "wasn't afraid of death" does not.
+    It does if the other has the negated word or its happening, or differs only in that word. So "is not dead"
+    negates "dies", but "wasn't afraid of death" does not.
     """
     words = negated_words(title)
     if not words or is_negated(other):
@@ -42,7 +46,7 @@ def negates(title: str, other: str) -> bool:
 
 
 def reverses(later: Member | Story, earlier: Member | Story) -> bool:
-    """Whether a headline denies or calls off the matter of an earlier one, or confirms what that one denied."""
+    """Return whether a headline denies or calls off the news of an earlier one, or confirms what that one denied."""
     if takes_back(earlier.title, [later.title]):
         is_opposite = has_wording(later.title, "confirmation") and not is_reversal(later.title)
     else:
@@ -52,12 +56,12 @@ def reverses(later: Member | Story, earlier: Member | Story) -> bool:
 
 
 def is_reversal(title: str) -> bool:
-    """Whether a headline could take something back. Use `takes_back` if the earlier headlines are known."""
+    """Return whether a headline could take something back. Use `takes_back` if the earlier headlines are known."""
     return takes_back(title, ()) or is_negated(title)
 
 
 def restates(story: Member | Story, earlier: Sequence[Member | Story]) -> bool:
-    """Whether a headline has a word, other than a name, that most of the earlier ones have."""
+    """Return whether a headline has a word, other than a name, that most of the earlier ones have."""
     names = (*(person.name for person in story.people), *(mention.text for mention in story.mentions))
     words = stems(story.title) - stems(" ".join(dict.fromkeys(names)))
     return any(2 * sum(word in stems(other.title) for other in earlier) > len(earlier) for word in words)

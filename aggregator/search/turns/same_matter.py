@@ -90,7 +90,10 @@ def denies_in_headline(later: Story, shown: Story) -> bool:
 
 
 def _is_other_couple(later: Story, shown: Story) -> bool:
-    """After "Quill is dating Vance", "Vance marries Lind" has left out one partner and brought in another."""
+    """Return whether a later headline is about a different couple from the shown one.
+
+    After "Quill is dating Vance", "Vance marries Lind" has left out one partner and brought in another.
+    """
     if COUPLE_HAPPENINGS.isdisjoint(shown.happenings) or COUPLE_HAPPENINGS.isdisjoint(later.happenings):
         return False
     names = _list_headline_names(shown)
@@ -98,10 +101,11 @@ def _is_other_couple(later: Story, shown: Story) -> bool:
 
 
 def _has_whole_couple(later: Story, shown: Story) -> bool:
-    """After "Quill is dating Vance", "Vance is married" counts only if its text is about Quill too.
+    """Return whether a later story concerns both partners of the couple in the shown headline.
 
-    People have one engagement or divorce at a time, so "Vance calls off engagement" needs no second name. Nor does
-    "Vance denies dating rumours" soon after the headline.
+    After "Quill is dating Vance", "Vance is married" counts only if its text is about Quill too. People have one
+    engagement or divorce at a time, so "Vance calls off engagement" needs no second name. Nor does "Vance denies
+    dating rumours" soon after the headline.
     """
     if COUPLE_HAPPENINGS.intersection(later.happenings, shown.happenings) - {"dating"}:
         return True
@@ -146,7 +150,10 @@ def _kind_of_case(story: Story) -> str:
 
 
 def _begins_with_subject(later: Story, shown: Story) -> bool:
-    """After "Quill and Vance split", "Lind denies causing Quill's split" is an outsider's denial of another claim."""
+    """Return whether the first person in the later headline, if it has any, is one of the shown story's people.
+
+    After "Quill and Vance split", "Lind denies causing Quill's split" is an outsider's denial of another claim.
+    """
     known = {person.id for person in shown.people}
     return all(person in known for person in list_headline_people(later)[:1])
 
@@ -156,7 +163,10 @@ def _stem_section(section: str) -> frozenset[str]:
 
 
 def _denies_its_words(later: Story, shown: Story) -> bool:
-    """After "Quill files for divorce", "Divorce drove Quill to drink? She denies it" leaves the divorce standing."""
+    """Return whether the part of a later headline that is denied has the shown headline's happening or words.
+
+    After "Quill files for divorce", "Divorce drove Quill to drink? She denies it" leaves the divorce standing.
+    """
     title = later.title.lower()
     start = next((cue.end() for cue in find_wording(title, "denial")), 0)
     denied = strip_background(title[start:]).strip() or title

@@ -190,7 +190,11 @@ def _list_claims(story: Story, related: Sequence[Story]) -> list[Story]:
 
 
 def _classify_in_matter(later: Story, shown: Story, earlier: Sequence[Story] = ()) -> TurnKind | None:
-    """Like `classify_turn`, but None if the headlines may be about different matters. A person has only one death."""
+    """Return how a later story turns the shown news, or None if it doesn't or may be about a different matter.
+
+    The kind of turn comes from `classify_turn`. A report that somebody is alive always concerns the same matter,
+    because a person has only one death.
+    """
     kind = classify_turn(later, shown, earlier)
     if kind is None or reports_survival(later, shown) or reports_survival(shown, later):
         return kind

@@ -67,7 +67,11 @@ def takes_back_grave_news(later: Story, shown: Story) -> bool:
 
 
 def refutes_grave_news(later: Story, shown: Story) -> bool:
-    """Like `takes_back_grave_news`, but "was never arrested" and "found safe" count too. A postponed trial doesn't."""
+    """Return whether a later story refutes the grave news of the shown one, such as a death or an arrest.
+
+    This is like `takes_back_grave_news`, but "was never arrested" and "found safe" count too. A postponed trial
+    doesn't.
+    """
     if GRAVE_HAPPENINGS.isdisjoint(shown.happenings):
         return False
     if has_wording(later.title, "negation") or has_wording(later.title, "rescue"):

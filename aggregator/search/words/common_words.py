@@ -42,7 +42,10 @@ _MAX_LIST_BYTES = MAX_VALUE_BYTES - 100  # leaves room for the JSON around the w
 
 
 def find_corrections(index: Index, text: str) -> Sequence[str]:
-    """The common words that are closest to a word, the most common first. Empty if none is close enough."""
+    """Return the common words that are closest in spelling to a word, the most common first.
+
+    The result is empty if none is close enough.
+    """
     terms, edits = words(text), allowed_edits(text)
     if len(terms) != 1 or not edits:
         return ()
@@ -79,7 +82,7 @@ def update_common_words(index: Index, now: datetime) -> None:
 
 
 def _choose_sample(index: Index, now: datetime) -> tuple[datetime, int]:
-    """The start of the fewest last days that have SAMPLE_STORIES, and the number of stories in them."""
+    """Return the start of the shortest run of recent days with SAMPLE_STORIES stories, and how many it has."""
     boundaries = [now - timedelta(days=days) for days in range(MAX_SAMPLE_DAYS, -1, -1)]
     stories = 0
     for days, count in enumerate(reversed(index.timeline(Everything(), boundaries)), start=1):
@@ -90,7 +93,7 @@ def _choose_sample(index: Index, now: datetime) -> tuple[datetime, int]:
 
 
 def _count_words(index: Index, start: datetime) -> Counter[str]:
-    """For each word, the number of stories that have it. Duplicates don't count."""
+    """Count, for each word, the stories since *start* that have it. Duplicates don't count."""
     counts: Counter[str] = Counter()
     for story in index.scan_fields(all_of(Between(start), Not(Exact("is", states.COPY))), ("title", "body")):
         counts.update(set(word_analyzer().analyze(prepare_text(f"{story['title']} {story['body']}"))))
@@ -98,7 +101,7 @@ def _count_words(index: Index, start: datetime) -> Counter[str]:
 
 
 def _rank_words(counts: Counter[str]) -> Iterator[str]:
-    """The words that can be corrections, the most common first. Numbers and stop words cannot."""
+    """Yield the words that can serve as spelling corrections, the most common first. Numbers and stop words cannot."""
     for word, stories in sorted(counts.items(), key=lambda pair: (-pair[1], pair[0])):
         if stories >= MIN_STORIES_PER_WORD and len(word) >= MIN_FUZZY_CHARS - 1 and stem(word).isalpha():
             yield word
@@ -116,7 +119,7 @@ def _store_list(index: Index, ranked: Iterable[str]) -> None:
 
 
 def _store_entry(index: Index, initial: str, ranked: Sequence[str]) -> None:
-    """Words that don't fit into the entry are left out."""
+    """Store the ranked words for one initial letter in the key-value store, leaving out those that don't fit."""
     encoded = f"{' '.join(ranked)} ".encode()
     text = encoded[:_MAX_LIST_BYTES].rpartition(b" ")[0].decode()
     COMMON_WORDS.put(index, initial, text)

@@ -57,12 +57,15 @@ class Instructions:
 
 
 def asks_for_everything(text: str) -> bool:
-    """Whether the words ask for any stories at all: "all the news", "what happened"."""
+    """Return whether the words ask for any stories at all, as "all the news" and "what happened" do."""
     return _ANYTHING.fullmatch(" ".join(_normalise(text.split()))) is not None
 
 
 def find_instructions(words: Sequence[str]) -> Instructions:
-    """The instructions at the beginning and at the end of the words. At least one word is left to search for."""
+    """Find instructions such as "latest news on" at the beginning and at the end of a query's words.
+
+    At least one word is left to search for.
+    """
     kinds: set[str] = set()
     normalised = _normalise(words)
     start, end = 0, len(words)
@@ -78,5 +81,5 @@ def find_instructions(words: Sequence[str]) -> Instructions:
 
 
 def _normalise(words: Sequence[str]) -> list[str]:
-    """The words in lower case, without apostrophes."""
+    """Return the words in lower case, without apostrophes."""
     return [re.sub(r"['’\s]", "", word.lower()) for word in words]

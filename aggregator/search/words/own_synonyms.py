@@ -153,5 +153,8 @@ def _refuse_other_separators(expression: str) -> None:
 
 
 def _normalise(text: str) -> Form:
-    """The words are not stemmed, so that a line for "wags" leaves "wag" alone."""
+    """Split a text into normalised words, for looking up synonyms.
+
+    The words are not stemmed, so that a line for "wags" leaves "wag" alone.
+    """
     return tuple(term.text for term in words(text))

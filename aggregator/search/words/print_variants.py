@@ -11,7 +11,7 @@ MAX_INITIALS = 3  # letters of a word that may be initials
 
 
 def alternative_spellings(word: str) -> tuple[str, ...]:
-    """The same number or the same initials, as other outlets print them."""
+    """Return other ways to print the same number or initials, such as "2,000" for "2000"."""
     if _PLAIN_NUMBER.fullmatch(word):
         return (f"{int(word):,}",)
     if _NUMBER_WITH_COMMAS.fullmatch(word):

@@ -27,7 +27,7 @@ class HappeningQuestion:
 
 
 def find_question(words: Sequence[str], *, has_name: bool = False) -> HappeningQuestion | None:
-    """The happening that all these words together ask for, or None.
+    """Return the happening that all these words together ask for, as "who broke up" does, or None.
 
     has_name: the query also names somebody, whose name is not among the words.
     """
@@ -54,7 +54,10 @@ def _question_start() -> re.Pattern[str]:
 
 @cache
 def _pattern(has_name: bool) -> re.Pattern[str]:
-    """Matches a question. Its only matching group holds the words that name the happening, and is called KIND_FORM."""
+    """Compile the regular expression that matches a question about a happening.
+
+    Its only matching group holds the words that name the happening, and is called KIND_FORM.
+    """
 
     def any_line(section: str) -> str:
         return f"(?:{'|'.join(_sections().get(section, ('(?!)',)))})"

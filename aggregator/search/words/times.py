@@ -58,7 +58,7 @@ class TimedQuery:
     expression: str
 
     def narrowed(self, parsed: ParsedQuery, zone: tzinfo | None = None) -> ParsedQuery:
-        """The parsed query limited to this time, with a note that says so."""
+        """Return the parsed query limited to this time, with a note that says so."""
         note = f"Filtered by date: {self.expression}. Put it in quotes to search for the words."
         between = replace(self.between, zone=zone)
         return replace(parsed, node=all_of(*conditions(parsed.node), between), notes=(*parsed.notes, note))
@@ -91,12 +91,12 @@ def split_time(text: str, when: When | None, leniency: int = ANYWHERE) -> TimedQ
 
 
 def _search_terms(rest: str) -> str:
-    """The words to search for. "All the news" has none."""
+    """Return the words to search for, or an empty string if they ask for everything, like "all the news"."""
     return "" if asks_for_everything(rest) else rest
 
 
 def note_ambiguous_date(text: str, when: When | None) -> tuple[str, ...]:
-    """A note on a date at the end of the query, if it is ambiguous like 5/11."""
+    """Return a note on a date at the end of the query if it is ambiguous, like 5/11, or else an empty tuple."""
     match = _IN_FIGURES.search(text) if when else None
     now = when("now") if when and match else None
     note = describe_ambiguity(match[1], now[0]) if match and now else ""
@@ -104,12 +104,15 @@ def note_ambiguous_date(text: str, when: When | None) -> tuple[str, ...]:
 
 
 def _is_complete(text: str) -> bool:
-    """Whether all quotes and parentheses in the text are closed, and its end needs no further word."""
+    """Return whether all quotes and parentheses in the text are closed, and it doesn't end with an operator."""
     return text.count('"') % 2 == 0 and text.count("(") == text.count(")") and not _DANGLING_OPERATOR.search(text)
 
 
 def _parse_range(text: str, when: When, leniency: int) -> Between | None:
-    """The time range that the words name. None unless all of them belong to it."""
+    """Return the time range that the words name, or None unless all of them belong to it.
+
+    A range in the future also gives None.
+    """
     if len(text) > MAX_TIME_CHARS:
         return None
     expression = _AROUND.sub("", _EDGES.sub("", text.lower()))
@@ -122,7 +125,10 @@ def _parse_range(text: str, when: When, leniency: int) -> Between | None:
 
 @cache
 def _load_translations(leniency: int) -> Mapping[str, str]:
-    """The English for times in other languages, also without accents or article. leniency: as in `split_time`."""
+    """Return a table from times in other languages to English, including forms without accents or an article.
+
+    leniency: as in `split_time`.
+    """
     table: dict[str, str] = {}
     for line in DATA.read_text(encoding="utf-8").splitlines():
         english, *others = line.split("; ")
@@ -157,7 +163,10 @@ def _parse_within(expression: str, when: When, leniency: int) -> Between | None:
 
 
 def _parse_period(words: str, when: When, leniency: int) -> Period | None:
-    """The time that the words name. An hour without a day is that of today or, if it is still to come, of yesterday."""
+    """Return the period that the words name, or None.
+
+    An hour without a day is that of today or, if it is still to come, of yesterday.
+    """
     if is_time_expression(words, leniency):
         return when(words)
     now = when("now")

@@ -29,7 +29,11 @@ class PrintedPhrase:
 
 
 def find_phrase(index: Index, text: str) -> PrintedPhrase | None:
-    """None if no headline has these words in this order, and for a single word that headlines print in lower case."""
+    """Look for the words as a phrase in headlines, and return it with whether they print it as a title.
+
+    The result is None if no headline has these words in this order, and for a single word that headlines print in
+    lower case.
+    """
     if not 0 < len(words(text)) <= MAX_PHRASE_WORDS:
         return None
     phrase = Phrase(text, field="title", is_exact=True)
@@ -49,7 +53,10 @@ def is_title_case(headline: str) -> bool:
 
 
 def _classify_use(story: Story, phrase: Phrase) -> Literal["name", "words", "unknown"]:
-    """Quotation marks around the phrase show a name, and so do capitals, except in Title Case."""
+    """Return whether a story's headline prints the phrase as a "name" or as ordinary "words", or else "unknown".
+
+    Quotation marks around the phrase show a name, and so do capitals, except in Title Case.
+    """
     title, _ = highlight(replace(story, body="", extra_text=""), phrase)
     match = _MATCH.search(title)
     if match is None:

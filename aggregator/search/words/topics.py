@@ -37,7 +37,7 @@ class Synonym:
 
 
 def find_topic(words: Sequence[str], start: int) -> Topic | None:
-    """The longest expression for a topic that begins at this word. None if there is none."""
+    """Return the longest expression for a topic that begins at this word, or None if there is none."""
     for end in range(min(start + MAX_EXPRESSION_WORDS, len(words)), start, -1):
         expression = " ".join(words[start:end])
         if _stems(expression) in _load_synonyms():
@@ -47,18 +47,24 @@ def find_topic(words: Sequence[str], start: int) -> Topic | None:
 
 
 def find_synonyms(expression: str) -> tuple[str, ...]:
-    """The other expressions of this one's topics."""
+    """Return the other expressions for the same topics as this one."""
     return tuple(look_up_synonyms(expression))
 
 
 def look_up_synonyms(expression: str) -> Mapping[str, Synonym]:
-    """Where each of `find_synonyms` counts. A word that only shares its stem with a topic has none."""
+    """Map each synonym of an expression to its `Synonym`, which says where it counts.
+
+    A word that only shares its stem with a topic has no synonyms.
+    """
     return {} if has_other_sense(expression) else _load_synonyms().get(_stems(expression), {})
 
 
 @cache
 def _load_synonyms() -> Mapping[Stems, Mapping[str, Synonym]]:
-    """The stems of each expression → the other expressions of its topics. There are none for a mere kind."""
+    """Load the table that maps the stems of each expression to the other expressions of its topics.
+
+    An expression that is only a narrower kind of a topic has no synonyms of its own.
+    """
     table: dict[Stems, dict[Stems, Synonym]] = {}
     for line in read_list(DATA):
         happening, _, expressions = line.rpartition(":")
@@ -77,5 +83,5 @@ def _read_expressions(line: str, happening: str) -> dict[Stems, Synonym]:
 
 
 def _stems(text: str) -> Stems:
-    """With the stop words, so that "love" is not taken for "in love"."""
+    """Return the stems of a text, keeping its stop words so that "love" is not taken for "in love"."""
     return tuple(stem(text[term.start : term.end]) or term.text for term in split_terms(text))

@@ -80,7 +80,10 @@ def _is_own_news(event: PastEvent, people: Collection[str]) -> bool:
 
 
 def _repeats(story: Story, other: Story) -> bool:
-    """One piece of news is often split into two events."""
+    """Return whether a story repeats the news of another one from about the same time.
+
+    One piece of news is often split into two events.
+    """
     if abs(story.time - other.time) >= SAME_NEWS:
         return False
     story, other = with_english_topics(story), with_english_topics(other)

@@ -58,7 +58,10 @@ def asked_people(query: Node) -> tuple[str, ...]:
 
 
 def _rank_top_stories(events: PeriodEvents) -> PeriodRanking:
-    """Every outlet reports a death, so by coverage alone a year would be a list of obituaries."""
+    """Rank the events of a period for a list of top stories, with variety, and with deaths limited to half.
+
+    Every outlet reports a death, so by coverage alone a year would be a list of obituaries.
+    """
     counts = _count_stories(events, Exact("happening", "death"))
     deaths = {row.value for row in events.candidates if counts.get(row.value, 0) >= MIN_HAPPENING_SHARE * row.stories}
     events.candidates = list(_limit_to_half(events.candidates, lambda row: row.value in deaths))
@@ -72,7 +75,10 @@ def _rank_top_stories(events: PeriodEvents) -> PeriodRanking:
 
 
 def _rank_answers(events: PeriodEvents, kinds: Collection[str]) -> PeriodRanking:
-    """For "who died", each person's death comes before any tribute, funeral or second event of the same person."""
+    """Rank the events of a period so that each person's first report of one of these happenings comes first.
+
+    For "who died", each person's death comes before any tribute, funeral or second event of the same person.
+    """
     news = _count_stories(events, any_of(map(match_news, kinds)))
     events.candidates.sort(key=lambda row: row.value not in news)
 
