@@ -30,7 +30,7 @@ _PERSIAN_EPOCH = 226_529  # `date.toordinal` of the last day before the Persian 
 
 
 def gregorian(text: str) -> str:
-    """The text with Gregorian dates in place of Thai, Japanese and Persian ones, and with ASCII digits."""
+    """Return the text with Gregorian dates in place of Thai, Japanese and Persian ones, and with ASCII digits."""
     if not text.isascii():
         text = text.translate(_ASCII_DIGITS)
         text = _REIWA_YEAR.sub(_convert_reiwa_year, text)
@@ -45,7 +45,7 @@ def _convert_reiwa_year(match: re.Match[str]) -> str:
 
 
 def _convert_persian_date(match: re.Match[str]) -> str:
-    """The date in ISO 8601."""
+    """Convert a matched Persian date to a Gregorian one in ISO 8601."""
     year = int(match[1] or match[7])
     month = int(match[3]) if match[3] else _PERSIAN_MONTHS.index(match[6].replace("ي", "ی")) + 1
     day = int(match[4] or match[5])

@@ -28,21 +28,27 @@ class LinkedText(str):
     target: str
 
     def __new__(cls, text: str, target: str) -> Self:
-        """target: an http or https URL."""
+        """Create a string that also carries a link.
+
+        target: an http or https URL.
+        """
         linked = super().__new__(cls, text)
         linked.target = target
         return linked
 
 
 def with_link(text: str, target: str | None) -> str:
-    """A LinkedText if the target is a web address, and otherwise the text."""
+    """Return a LinkedText if the target is a web address, or else the plain text."""
     if target and target.lower().startswith(("http://", "https://")):
         return LinkedText(text, target)
     return text
 
 
 def read_sheet_details(book: IO[bytes]) -> dict[str, SheetDetails]:
-    """The details of each sheet of an .xlsx file, by its name. Raises BadZipFile, KeyError or XMLSyntaxError."""
+    """Return the links and merged cells of each sheet of an .xlsx file, by the sheet's name.
+
+    Raises BadZipFile, KeyError or XMLSyntaxError.
+    """
     with ZipFile(book) as file:
         workbook = next((name for name in file.namelist() if name.endswith("/workbook.xml")), None)
         if workbook is None:
@@ -73,7 +79,7 @@ def _read_details(file: ZipFile, part: str) -> SheetDetails:
 
 
 def _relationships(file: ZipFile, part: str) -> dict[str, str]:
-    """The targets that a part of the file refers to, by id."""
+    """Return the targets that a part of an .xlsx file refers to, by relationship id."""
     folder, name = posixpath.split(part)
     listing = f"{folder}/_rels/{name}.rels"
     if listing not in file.namelist():

@@ -6,7 +6,7 @@ BARS = "▁▂▃▄▅▆▇█"
 
 
 def pluralize(count: int, singular: str, plural: str = "", *, separator: str = ",") -> str:
-    """A count with its noun, such as "1 story" or "1,200 stories". The default plural adds an s.
+    """Format a count with its noun, such as "1 story" or "1,200 stories". The default plural adds an s.
 
     separator: what stands between groups of thousands.
     """
@@ -16,7 +16,7 @@ def pluralize(count: int, singular: str, plural: str = "", *, separator: str = "
 
 
 def sparkline(counts: Sequence[int]) -> str:
-    """One bar for each count, scaled to the largest, with a dot for zero."""
+    """Draw a text chart with one bar for each count, scaled to the largest, and a dot for zero."""
     peak = max(counts, default=0)
     return "".join(BARS[(count * len(BARS) - 1) // peak] if count else "·" for count in counts)
 

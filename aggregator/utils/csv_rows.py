@@ -10,7 +10,7 @@ MAX_FAILURES = 3  # rows that may break on the same later line; trying more woul
 
 
 def split_rows(lines: Iterable[str], separator: str) -> Iterator[tuple[int, list[str] | str]]:
-    """For each row, the number of its last line, and its cells or the reason why it cannot be read."""
+    """Yield for each CSV row the number of its last line, and its cells or the reason why it cannot be read."""
     source = iter(lines)
     ahead: deque[str] = deque()  # the lines that were read, from the start of the next row
     number = 0
@@ -35,7 +35,7 @@ def split_rows(lines: Iterable[str], separator: str) -> Iterator[tuple[int, list
 
 
 def _read_ahead(source: Iterator[str], ahead: deque[str]) -> bool:
-    """Returns False at the end of the file."""
+    """Read one more line from the source into *ahead*. Return False at the end of the file."""
     length = len(ahead)
     ahead.extend(islice(source, 1))
     return len(ahead) > length
@@ -48,7 +48,10 @@ def _peek(source: Iterator[str], ahead: deque[str]) -> Iterator[str]:
 
 
 def _measure_row(lines: Iterable[str], separator: str) -> tuple[int, bool]:
-    """How many lines were read for the first row, and whether it is valid. Spaces may follow a closing quote."""
+    """Return how many lines were read for the first CSV row, and whether that row is valid.
+
+    Spaces may follow a closing quote.
+    """
     padding = re.compile(rf'(?<=") +(?=[{re.escape(separator)}\r\n]|$)')
     trimmed = (padding.sub("", line) if '" ' in line else line for line in lines)
     reader = csv.reader(trimmed, delimiter=separator, skipinitialspace=True, strict=True)
@@ -67,7 +70,10 @@ def _split(lines: list[str], separator: str) -> list[str] | str:
 
 
 def _split_invalid_line(line: str, separator: str) -> list[str] | str:
-    """A quotation mark that does not enclose its cell is text, as in a headline that starts with a title."""
+    """Split a line with stray quotation marks into cells, or return the reason why it cannot be read.
+
+    A quotation mark that does not enclose its cell is text, as in a headline that starts with a title.
+    """
     line = line.rstrip("\r\n")
     cells = _split([f"{line}\n"], separator)
     if isinstance(cells, str):

@@ -11,12 +11,12 @@ NETWORK_FILESYSTEMS = frozenset(
 
 
 def nearest_existing(folder: Path) -> Path:
-    """The folder, or else the parent on whose disk it will be created."""
+    """Return the folder if it exists, or else its nearest existing ancestor, on whose disk it will be created."""
     return next(path for path in (folder, *folder.parents) if path.exists())
 
 
 def find_full_disk(folders: Iterable[Path | None], min_free_bytes: int, min_free_share: float) -> Path | None:
-    """The first of these folders whose disk has less free space than both limits, if any."""
+    """Return the first of these folders whose disk has less free space than both limits, or None."""
     for folder in filter(None, folders):
         usage = shutil.disk_usage(nearest_existing(folder))
         if usage.free < min(min_free_bytes, min_free_share * usage.total):
@@ -25,7 +25,7 @@ def find_full_disk(folders: Iterable[Path | None], min_free_bytes: int, min_free
 
 
 def network_filesystem(folder: Path, mounts: Path = MOUNTS) -> str:
-    """The type of the network file system that holds a folder. Empty if it is local or can't be determined."""
+    """Return the type of the network file system that holds a folder, or an empty string if it is local or unknown."""
     try:
         rows = [line.split() for line in mounts.read_text(encoding="utf-8", errors="replace").splitlines()]
     except OSError:

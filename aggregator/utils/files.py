@@ -177,7 +177,7 @@ def readable_file(path: Path) -> Iterator[Path]:
 
 
 def charset(path: Path) -> str:
-    """The encoding of a text file: UTF-16 if its byte order mark says so, otherwise UTF-8. Raises OSError."""
+    """Return the encoding of a text file: UTF-16 if its byte order mark says so, otherwise UTF-8. Raises OSError."""
     with path.open("rb") as file:
         is_utf16 = file.read(2) in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
     return "utf-16" if is_utf16 else "utf-8-sig"

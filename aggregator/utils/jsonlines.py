@@ -25,7 +25,10 @@ class Line:
 
 
 def dump(value: Any) -> str:
-    """A JSON value on one line, without a line feed. Control characters and line separators are escaped."""
+    """Serialise a value as one line of JSON, without a line feed.
+
+    Control characters and line separators are escaped.
+    """
     text = json.dumps(value, ensure_ascii=False, separators=(", ", ": "))
     return _UNSAFE.sub(lambda match: f"\\u{ord(match[0]):04x}", _SURROGATE.sub("\ufffd", text))
 
@@ -38,7 +41,7 @@ def load(file: BinaryIO) -> Iterator[Line]:
 
 
 def read_lines(file: BinaryIO) -> Iterator[bytes]:
-    """The lines of a file as bytes. A line that is too long is truncated, and then fails to parse."""
+    """Yield the lines of a file as bytes. A line that is too long is truncated, and then fails to parse."""
     while raw := file.readline(MAX_LINE_BYTES):
         rest = raw
         while len(rest) == MAX_LINE_BYTES and not rest.endswith(b"\n"):
@@ -47,7 +50,7 @@ def read_lines(file: BinaryIO) -> Iterator[bytes]:
 
 
 def get_text(fields: Mapping[str, Any], name: str) -> str:
-    """A string field. Empty if it is missing. Raises BadInput for any other value."""
+    """Return a string field, or an empty string if it is missing. Raises BadInput for any other value."""
     value = fields.get(name)
     if value is None:
         return ""
@@ -57,7 +60,7 @@ def get_text(fields: Mapping[str, Any], name: str) -> str:
 
 
 def get_datetime(fields: Mapping[str, Any], name: str) -> datetime | None:
-    """A timestamp field. None if it is missing. Raises BadInput for any other value."""
+    """Return a timestamp field as a datetime, or None if it is missing. Raises BadInput for any other value."""
     value = get_text(fields, name)
     try:
         return parse_iso_datetime(value) if value else None

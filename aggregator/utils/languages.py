@@ -29,21 +29,21 @@ _CODES = {name.casefold(): code for code, names in _NAMES.items() for name in na
 
 
 def native_name(code: str) -> str:
-    """The name of a language in that language, or the code if it is unknown."""
+    """Return the name of a language in that language, or the code if it is unknown."""
     return _NAMES[code][1] if code in _NAMES else code
 
 
 def english_name(code: str) -> str:
-    """The English name of a language, or the code if it is unknown."""
+    """Return the English name of a language, or the code if it is unknown."""
     return _NAMES[code][0] if code in _NAMES else code
 
 
 def is_right_to_left(tag: str) -> bool:
-    """Whether the language of a tag such as "he" or "ar-EG" is written from right to left."""
+    """Return whether the language of a tag such as "he" or "ar-EG" is written from right to left."""
     code, _, _ = tag.partition("-")
     return code.lower() in RIGHT_TO_LEFT
 
 
 def language_code(text: str) -> str:
-    """The code of a language that is given by its code or by a name."""
+    """Return the code of a language that is given by its code or by a name."""
     return _CODES.get(text.strip().casefold(), text.lower())

@@ -7,13 +7,16 @@ from tzlocal import get_localzone_name
 
 
 def is_machine_zone(zone: tzinfo) -> bool:
-    """Whether the machine's clock shows this zone's time all year."""
+    """Return whether the machine's clock shows this zone's time all year."""
     times = (datetime.now(UTC) + timedelta(weeks=weeks) for weeks in range(52))
     return all(time.astimezone().utcoffset() == time.astimezone(zone).utcoffset() for time in times)
 
 
 def describe_zone_mismatch(project_zone: str) -> str:
-    """One line with the setting to write. Empty if the zones agree."""
+    """Return a one-line warning that the project's time zone is not the machine's, with the setting to write.
+
+    The result is empty if the zones agree.
+    """
     if is_machine_zone(ZoneInfo(project_zone)):
         return ""
     try:

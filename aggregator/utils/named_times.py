@@ -61,18 +61,21 @@ Resolver = Callable[[re.Match[str], datetime], Period]
 
 
 def day_period(first: date, count: int = 1) -> Period:
-    """A period of whole days."""
+    """Return the period of *count* whole days that starts with the day *first*."""
     start = datetime.combine(first, time())
     return start, start + timedelta(days=count)
 
 
 def _month_number(month: str) -> int:
-    """The number of a month, by its name or abbreviation."""
+    """Return the number of a month, given its name or abbreviation."""
     return next(number for number, name in enumerate(MONTHS, 1) if name.startswith(month[:3]))
 
 
 def _month_period(first_month: int, count: int) -> Period:
-    """A period of whole months. first_month: counted from January of the year 0."""
+    """Return a period of *count* whole months.
+
+    first_month: counted from January of the year 0.
+    """
     first, after = (date(month // 12, month % 12 + 1, 1) for month in (first_month, first_month + count))
     return day_period(first, (after - first).days)
 
@@ -92,7 +95,10 @@ def _part_of_day(match: re.Match[str], now: datetime) -> Period:
 
 
 def _weekday(match: re.Match[str], now: datetime) -> Period:
-    """The latest day of that name. On a Sunday, "last sunday" is a week ago."""
+    """Return the latest day with the matched weekday's name, or the coming one after "next".
+
+    On a Sunday, "last sunday" is a week ago.
+    """
     days_ago = (now.weekday() - _WEEKDAYS.index(match["weekday"][:3])) % 7
     match match["direction"]:
         case "next":
@@ -103,7 +109,10 @@ def _weekday(match: re.Match[str], now: datetime) -> Period:
 
 
 def _calendar_period(match: re.Match[str], now: datetime) -> Period:
-    """A week, weekend, month, quarter or year, relative to the current one. A week starts on Monday."""
+    """Return the matched week, weekend, month, quarter or year, relative to the current one.
+
+    A week starts on Monday.
+    """
     offset = _OFFSETS[match["direction"]] if match["direction"] else -2  # "the week before last"
     monday = now.date() - timedelta(days=now.weekday())
     month = now.year * 12 + now.month - 1
@@ -120,12 +129,12 @@ def _calendar_period(match: re.Match[str], now: datetime) -> Period:
 
 
 def _weekend(_: re.Match[str], now: datetime) -> Period:
-    """The latest weekend that has started."""
+    """Return the latest weekend that has started."""
     return day_period(now.date() - timedelta(days=(now.weekday() + 2) % 7), 2)
 
 
 def _named_months(match: re.Match[str], now: datetime) -> Period:
-    """A month, a quarter or a season. Without a year it is the latest that has started.
+    """Return the period of a named month, quarter or season. Without a year, it is the latest that has started.
 
     "Last may" is over, and "this may" is in the current year. In January and February, "this winter" has begun.
     """
@@ -157,14 +166,14 @@ def _numbered_month(match: re.Match[str], _: datetime) -> Period:
 
 
 def _numbered_week(match: re.Match[str], now: datetime) -> Period:
-    """A week by its number in ISO 8601. Without a year it is the latest one that has started."""
+    """Return the week with the matched ISO 8601 number. Without a year, it is the latest one that has started."""
     week, today = int(match["week"]), now.isocalendar()
     latest_year = today.year if week <= today.week else today.year - 1
     return day_period(date.fromisocalendar(int(match["year"] or latest_year), week, 1), 7)
 
 
 def _date(match: re.Match[str], now: datetime) -> Period:
-    """A day of a month. Without a year it is the latest one that is not in the future."""
+    """Return the matched date as a one-day period. Without a year, it is the latest one that is not in the future."""
     groups = match.groupdict()
     month = _month_number(groups["month"]) if groups.get("month") else int(groups["number"])
     year = int(groups.get("year") or now.year)
@@ -177,7 +186,7 @@ def _date(match: re.Match[str], now: datetime) -> Period:
 
 
 def _day_of_month(match: re.Match[str], now: datetime) -> Period:
-    """The latest day of that number."""
+    """Return the latest day that has the matched number in its month."""
     day, month = int(match["day"]), now.year * 12 + now.month - 1
     if day > now.day:
         month -= 1
@@ -185,7 +194,7 @@ def _day_of_month(match: re.Match[str], now: datetime) -> Period:
 
 
 def _ago(match: re.Match[str], now: datetime) -> Period:
-    """The day for "3 days ago"; a point in time for hours and minutes."""
+    """Return the day for a phrase such as "3 days ago", or a point in time for hours and minutes."""
     unit, count = _parse_duration(match)
     if unit in ("hour", "minute"):
         then = now - timedelta(days=_DAYS_PER_UNIT[unit] * count)
@@ -198,13 +207,13 @@ def _ago(match: re.Match[str], now: datetime) -> Period:
 
 
 def _until_now(match: re.Match[str], now: datetime) -> Period:
-    """A period that ends now, such as "last 3 days"."""
+    """Return the period for a phrase such as "last 3 days", which ends now."""
     unit, count = _parse_duration(match)
     return now - timedelta(days=_DAYS_PER_UNIT[unit] * count), now
 
 
 def _parse_duration(match: re.Match[str]) -> tuple[str, int]:
-    """The unit and the count."""
+    """Return the unit and the count of a matched duration."""
     unit, count = match["unit"], match["count"] or "one"
     return _UNITS.get(unit[:2]) or _UNITS[unit[0]], _NUMBERS.get(count) or int(count)
 
@@ -244,5 +253,8 @@ _TABLE: tuple[tuple[int, str, Resolver], ...] = (
 
 @cache
 def time_forms() -> tuple[tuple[int, re.Pattern[str], Resolver], ...]:
-    """The context, pattern and resolver of each way to name a time. Compiled on first use, because that is slow."""
+    """Return the context, pattern and resolver of each way to name a time.
+
+    The patterns are compiled on first use, because that is slow.
+    """
     return tuple((context, re.compile(pattern), resolve) for context, pattern, resolve in _TABLE)

@@ -30,7 +30,7 @@ _WHITE_SPACE = {f"{_TEXT}line-break": "\n", f"{_TEXT}tab": "\t", f"{_TEXT}s": " 
 
 
 def is_spreadsheet(path: Path) -> bool:
-    """Whether a ZIP file is such a spreadsheet. Raises BadZipFile."""
+    """Return whether a ZIP file is an OpenDocument spreadsheet. Raises BadZipFile."""
     with ZipFile(path) as file:
         if "mimetype" not in file.namelist():
             return False
@@ -121,7 +121,10 @@ def _read_spooled_rows(spool: IO[bytes], offset: int, end: int) -> Iterator[list
 
 
 def _repeat_count(element: etree._Element, direction: str, *, is_empty: bool) -> int:
-    """How many equal rows or cells an element represents. A long run of empty ones only pads the sheet."""
+    """Return how many equal rows or cells an element represents.
+
+    A long run of empty ones only pads the sheet, and counts as one.
+    """
     count = int(element.get(f"{_TABLE}number-{direction}-repeated") or 1)
     if is_empty and count > MAX_REPEATS:
         return 1
@@ -129,7 +132,7 @@ def _repeat_count(element: etree._Element, direction: str, *, is_empty: bool) ->
 
 
 def _cell_text(cell: etree._Element) -> str:
-    """A date as YYYY-MM-DD, a number without formatting, or else the paragraphs of the cell."""
+    """Return a cell's text: a date as YYYY-MM-DD, a number without formatting, or else the cell's paragraphs."""
     value = cell.get(f"{_OFFICE}date-value") or cell.get(f"{_OFFICE}value")
     if value:
         return value.replace("T", " ").removesuffix(" 00:00:00").removesuffix(".0")

@@ -16,7 +16,7 @@ _OTHER_PUNCTUATION = re.compile(r"[^\x00-\x7f\w]")
 
 
 def sanitize(text: str) -> str:
-    """The text on one line, without control characters and terminal escape sequences."""
+    """Return the text on one line, without control characters and terminal escape sequences."""
     if not text.isprintable():
         text = _CONTROL.sub(" ", _ESCAPE_SEQUENCE.sub("", text))
     return " ".join(text.split())
@@ -30,13 +30,16 @@ def blank_typographic_marks(text: str) -> str:
 
 
 def comparison_key(text: str) -> str:
-    """Only the letters and digits of a name or title, in lower case."""
+    """Return only the letters and digits of a name or title, in lower case."""
     lower = text.lower() if text.isascii() else _OTHER_PUNCTUATION.sub("", text.casefold())
     return lower.encode().translate(None, _ASCII_PUNCTUATION).decode()
 
 
 def split_words(text: str, word_characters: bytes = b"") -> list[bytes]:
-    """The runs of letters and digits in a text, in UTF-8. word_characters: ASCII punctuation that counts as letters."""
+    """Return the runs of letters and digits in a text, as UTF-8 bytes.
+
+    word_characters: ASCII punctuation that counts as letters.
+    """
     text = blank_typographic_marks(text)
     if not text.isascii():
         text = _OTHER_PUNCTUATION.sub(" ", text)

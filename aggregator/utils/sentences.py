@@ -30,7 +30,7 @@ _BOUNDARY = re.compile(
 
 
 def sentence_starts(text: str) -> Iterator[int]:
-    """The offset of each sentence, starting with 0. A line break always ends a sentence."""
+    """Yield the offset at which each sentence starts, beginning with 0. A line break always ends a sentence."""
     yield 0
     for boundary in _BOUNDARY.finditer(text):
         is_abbreviation = "\n" not in boundary[0] and _ends_abbreviation(text, boundary.start())
@@ -39,7 +39,7 @@ def sentence_starts(text: str) -> Iterator[int]:
 
 
 def sentence_spans(text: str) -> list[Span]:
-    """Where the sentences are, without the whitespace around them."""
+    """Return the start and end offsets of each sentence, without the whitespace around it."""
     return list(iter_spans(text))
 
 
@@ -52,7 +52,7 @@ def iter_spans(text: str) -> Iterator[Span]:
 
 
 def split_sentences(text: str) -> list[str]:
-    """The sentences of a text, without the whitespace around them."""
+    """Return the sentences of a text, without the whitespace around them."""
     return [text[span.start : span.end] for span in sentence_spans(text)]
 
 

@@ -11,7 +11,10 @@ from aggregator.utils.printable import sanitize
 
 
 def make_environment(loader: BaseLoader, **options: Any) -> Environment:
-    """A Jinja environment with the shared filters. options: further arguments of `Environment`, such as autoescape."""
+    """Build a Jinja environment with the shared filters.
+
+    options: further arguments of `Environment`, such as autoescape.
+    """
     environment = Environment(loader=loader, trim_blocks=True, lstrip_blocks=True, undefined=StrictUndefined, **options)
     environment.filters |= {"printable": sanitize, "safe_url": safe_url, "segment": _path_segment, "day": format_date}
     environment.globals["pluralize"] = pluralize
@@ -19,14 +22,14 @@ def make_environment(loader: BaseLoader, **options: Any) -> Environment:
 
 
 def safe_url(url: str) -> str:
-    """A link target with special characters percent-encoded. Anything but http and https becomes "#"."""
+    """Return a link target with special characters percent-encoded. Anything but http and https becomes "#"."""
     if not url.startswith(("https://", "http://")):
         return "#"
     return quote(url, safe="%/:?#[]@!$&'*+,;=~", errors="replace")
 
 
 def format_date(day: date) -> str:
-    """A date such as "5 March 2026"."""
+    """Format a date like "5 March 2026"."""
     return f"{day.day} {day:%B %Y}"
 
 

@@ -43,9 +43,10 @@ class TimeExpression:
 
 
 def parse_period(text: str, now: datetime) -> Period | None:
-    """[start, end) in naive local time, or None if the text is not a time expression.
+    """Parse a time expression into [start, end) in naive local time, or return None if the text is not one.
 
-    text: in lower case. now: naive local time. For a point in time, start and end are the same.
+    For a point in time, start and end are the same.
+    text: in lower case. now: naive local time.
     Raises ValueError or OverflowError for a day that doesn't exist.
     """
     expression = _parse(text)
@@ -53,7 +54,7 @@ def parse_period(text: str, now: datetime) -> Period | None:
 
 
 def is_time_expression(text: str, context: int = AFTER_PREPOSITION) -> bool:
-    """Whether the text counts as a time in this context."""
+    """Return whether the text counts as a time in this context."""
     expression = _parse(text)
     return expression is not None and expression.context >= context
 
@@ -74,7 +75,7 @@ def _parse(text: str) -> TimeExpression | None:
 
 
 def _parse_pair(text: str) -> TimeExpression | None:
-    """A range from one time to another, or two adjacent times."""
+    """Parse a range from one time to another, or two adjacent times joined by "and". Return None for other text."""
     resolve_range = _past_range if text.startswith(("last ", "between last ")) else _range
     if (match := _AND.fullmatch(text)) and (ends := _parse_ends(match["first"], match["last"])):
         if match["between"]:
@@ -90,7 +91,10 @@ def _parse_pair(text: str) -> TimeExpression | None:
 
 
 def _parse_ends(first: str, last: str) -> tuple[TimeExpression, TimeExpression] | None:
-    """If only one end has a month or a year, the other gets it, too: "5 to 10 november"."""
+    """Parse the two ends of a range, or return None if one of them is not a time.
+
+    If only one end has a month or a year, the other gets it too: "5 to 10 november".
+    """
     if _NUMBER.fullmatch(first):
         first = _NUMBER.sub(first, last, count=1)
     elif _NUMBER.fullmatch(last):
@@ -107,7 +111,10 @@ def _parse_ends(first: str, last: str) -> tuple[TimeExpression, TimeExpression] 
 
 
 def _range(first: TimeExpression, last: TimeExpression, now: datetime) -> Period:
-    """A range that has begun is the current one, although its end alone would mean an earlier week, month or year."""
+    """Return the period from the start of the first time to the end of the last.
+
+    A range that has begun is the current one, although its end alone would mean an earlier week, month or year.
+    """
     start, _ = first.resolve(now)
     if start <= now and not _ends_after(last, start, now) and (next_end := _find_next_end(last, now, start + _YEAR)):
         return start, next_end
@@ -131,7 +138,10 @@ def _ends_after(expression: TimeExpression, start: datetime, now: datetime) -> b
 
 
 def _find_next_end(expression: TimeExpression, now: datetime, limit: datetime) -> datetime | None:
-    """The end of a recurring time when it next comes, before *limit*. "Yesterday" and a past year never come."""
+    """Return the end of the next occurrence of a recurring time, or None if it doesn't come before *limit*.
+
+    "Yesterday" and a past year never come.
+    """
     _, midnight = day_period(now.date())
     while midnight < limit:
         next_midnight = midnight + timedelta(days=1)
@@ -157,7 +167,7 @@ def _part_of_day(match: re.Match[str], outer: Resolve, now: datetime) -> Period:
 
 
 def _time_of_day(match: re.Match[str], outer: Resolve, now: datetime) -> Period:
-    """A point in time, or the part of the day before or after it."""
+    """Return the matched time of day as a point in time, or the part of the day before or after it."""
     midnight = _start_of_day(outer, now)
     hour = _HOURS[match["name"]] if match["name"] else int(match["hour"])
     if match["half"]:
@@ -181,7 +191,10 @@ def _start_of_day(day: Resolve, now: datetime) -> datetime:
 
 
 def _weekday(match: re.Match[str], outer: Resolve, now: datetime) -> Period:
-    """The day of that name in a week. Next to a date, the date wins: "friday, 13 november"."""
+    """Return the day with the matched weekday's name in the week that *outer* gives.
+
+    If *outer* gives a single date, the date wins: "friday, 13 november".
+    """
     start, end = outer(now)
     if end - start <= timedelta(days=1):
         return start, end
@@ -193,13 +206,13 @@ def _weekday(match: re.Match[str], outer: Resolve, now: datetime) -> Period:
 
 
 def _week(_: re.Match[str], outer: Resolve, now: datetime) -> Period:
-    """The week that contains a day."""
+    """Return the week that contains the day that *outer* gives."""
     day = _start_of_day(outer, now)
     return day_period((day - timedelta(days=day.weekday())).date(), 7)
 
 
 def _third(match: re.Match[str], outer: Resolve, now: datetime) -> Period:
-    """The first, second or last third of a week or a longer period."""
+    """Return the first, second or last third of a week or a longer period."""
     start, end = outer(now)
     length_days = (end - start).days
     if length_days < 7:

@@ -35,7 +35,10 @@ _PATTERNS = {name: re.compile(value, re.IGNORECASE) for name, value in _VALUES.i
 
 
 def is_tracker(name: str, value: str) -> bool:
-    """Whether the page is the same without the parameter. False in doubt: a lost page is worse than a duplicate."""
+    """Return whether a query parameter only tracks visitors, so that the page is the same without it.
+
+    In doubt the result is False, because a lost page is worse than a duplicate.
+    """
     name = name.lower()
     if name.startswith(_PREFIXES) or name.endswith(_SUFFIXES) or name in _NAMES or _SOCIAL_CAMPAIGN.fullmatch(name):
         return True
@@ -44,5 +47,5 @@ def is_tracker(name: str, value: str) -> bool:
 
 
 def may_choose_feed(name: str) -> bool:
-    """Whether a parameter such as "source", which tracks the readers of a story, may choose among a site's feeds."""
+    """Return whether a parameter such as "source", which tracks a story's readers, may choose among a site's feeds."""
     return _VALUES.get(name.lower()) == _WORD

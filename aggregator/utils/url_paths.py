@@ -23,7 +23,10 @@ _FILE_EXTENSION = re.compile(
 
 
 def is_story(path: str) -> bool:
-    """Whether a path looks like a story's: a headline, a number, a file name, a date, or a name that no section has."""
+    """Return whether a URL path looks like a story's.
+
+    Such a path has a headline, a number, a file name, a date, or a name that no section has.
+    """
     if is_listing(path):
         return False
     *folders, last = _segments(path)
@@ -44,7 +47,7 @@ def is_story(path: str) -> bool:
 
 
 def identifies_page(path: str) -> bool:
-    """Whether a path has a headline or a number, unlike a script such as "/story.php" that serves all stories."""
+    """Return whether a path has a headline or a number, unlike a script that serves all stories ("/story.php")."""
     names = [segment.partition(".")[0] for segment in _segments(path)[-2:]]
     return any(_is_headline(name) or re.search(r"\d", name) for name in names)
 
@@ -61,7 +64,7 @@ def page_slug(canonical_url: str) -> str:
 
 
 def are_different_stories(path: str, other: str) -> bool:
-    """Whether two paths belong to different stories.
+    """Return whether two URL paths belong to different stories.
 
     They do if they differ only in a number, or if their headlines share less than half of their words and no id.
     """
@@ -75,13 +78,13 @@ def are_different_stories(path: str, other: str) -> bool:
 
 
 def _headline_words(path: str) -> set[str]:
-    """The words of the last segment that has more than two; none if there is no such segment."""
+    """Return the words of the last path segment that has more than two, or an empty set if there is none."""
     word_sets = (set(_WORD.findall(name)) for name in reversed(_segments(path)))
     return next((words for words in word_sets if len(words) > 2), set())
 
 
 def is_listing(path: str) -> bool:
-    """Whether a path is certainly not a story's: the home page, an asset, a section, a tag, an account."""
+    """Return whether a path is certainly not a story's: the home page, an asset, a section, a tag or an account."""
     segments = _segments(path)
     if not segments or _FILE_EXTENSION.search(path):
         return True
@@ -97,22 +100,22 @@ def is_listing(path: str) -> bool:
 
 
 def is_gallery(path: str) -> bool:
-    """Whether a path is that of a page in a folder of galleries, such as "/photos/"."""
+    """Return whether a path is that of a page in a folder of galleries, such as "/photos/"."""
     return not WORDS["gallery_folders"].isdisjoint(_segments(path)[:-1]) and not _FILE_EXTENSION.search(path)
 
 
 def has_story_id(query: str) -> bool:
-    """Whether the query of a home page selects a story by its number, as "?p=5031" does."""
+    """Return whether the query of a home page selects a story by its number, as "?p=5031" does."""
     return bool(_STORY_ID_PARAMETER.search(query))
 
 
 def is_shop(host: str) -> bool:
-    """Whether a host is a site's shop or forum, by its first label."""
+    """Return whether a host is a site's shop or forum, judging by its first label."""
     return host.partition(".")[0] in WORDS["shop_hosts"]
 
 
 def _is_headline(name: str) -> bool:
-    """Whether a segment is a headline or has an id, as sections seldom do."""
+    """Return whether a path segment is a headline or has an id, which is rare for a section."""
     return not _DATE_SEGMENT.fullmatch(name) and (len(_WORD.findall(name)) > 2 or bool(_ID.fullmatch(name)))
 
 

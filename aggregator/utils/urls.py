@@ -56,14 +56,14 @@ class BadUrl(BadInput):
 
 
 def canonical(url: str, declared: str | None = None) -> str:
-    """The URL that identifies a page: equal for all URLs that lead to the same page.
+    """Return the URL that identifies a page, which is the same for all URLs that lead to that page.
 
-    AMP and mobile versions, trackers, fragments, index files, default ports, "www." and the scheme make no difference;
-    hosts with a port or without a domain name keep their scheme. The result is ASCII, and canonical(canonical(url))
-    equals canonical(url). It may not be fetchable, so request the URL that was discovered.
-
-    declared: the page's rel=canonical or og:url, absolute or relative to *url*. It is ignored if it is on another site,
-    is the home page or a listing above *url*, or lacks the story's key in the query ("/story.php?id=5").
+    AMP and mobile versions, trackers, fragments, index files, default ports, "www." and the scheme make no
+    difference; hosts with a port or without a domain name keep their scheme. The result is ASCII, and
+    canonical(canonical(url)) equals canonical(url). It may not be fetchable, so request the URL that was
+    discovered.
+    declared: the page's rel=canonical or og:url, absolute or relative to *url*. It is ignored if it is on another
+    site, is the home page or a listing above *url*, or lacks the story's key in the query ("/story.php?id=5").
     Raises BadUrl, and nothing else, if *url* is not an absolute http or https URL of up to 4096 characters.
     """
     fetched = _normalize(url)
@@ -77,7 +77,7 @@ def canonical(url: str, declared: str | None = None) -> str:
 
 
 def canonical_source(url: str) -> str:
-    """The URL that identifies a feed, sitemap or listing. Raises BadUrl.
+    """Return the URL that identifies a feed, sitemap or listing. Raises BadUrl.
 
     Unlike the canonical URL of a story, it keeps a parameter such as "source=royals".
     """
@@ -86,21 +86,21 @@ def canonical_source(url: str) -> str:
 
 
 def story_id(canonical_url: str) -> str:
-    """32 hex characters: a hash of the canonical URL, equal on every machine."""
+    """Return a story's id: a hash of its canonical URL in 32 hex characters, which is equal on every machine."""
     return sha256(canonical_url.encode("utf-8", "surrogatepass")).hexdigest()[:32]
 
 
 def site_of(url: str) -> str:
-    """The registered domain ("bbc.co.uk"); for an IP address or a single-label name, the host with its port.
+    """Return the registered domain of a URL, such as "bbc.co.uk".
 
-    Raises BadUrl as `canonical` does.
+    For an IP address or a single-label name, return the host with its port. Raises BadUrl as `canonical` does.
     """
     parts = _split(url)
     return registered_domain(parts.hostname or "") or parts.netloc
 
 
 def find_domain(url: str) -> str:
-    """Like `site_of`, but empty for an invalid URL."""
+    """Return the registered domain of a URL as `site_of` does, or an empty string if the URL is invalid."""
     try:
         return site_of(url)
     except BadUrl:
@@ -108,7 +108,7 @@ def find_domain(url: str) -> str:
 
 
 def join_url(base: str, link: str) -> str:
-    """The absolute http or https URL of a link on the page *base*; empty if it is not one."""
+    """Return the absolute http or https URL of a link on the page *base*, or an empty string if it is not one."""
     try:
         url = _resolve(base, link) if link.strip() else ""
     except ValueError:  # a broken IPv6 literal
@@ -117,12 +117,15 @@ def join_url(base: str, link: str) -> str:
 
 
 def leads_off_site(base: str, link: str) -> bool:
-    """Whether a link on the page *base* leads to another registered domain."""
+    """Return whether a link on the page *base* leads to another registered domain."""
     return find_domain(join_url(base, link)) not in ("", find_domain(base))
 
 
 def strip_trackers(url: str) -> str:
-    """The URL to request, without fragment and trackers. Unlike the canonical URL, it keeps host and path."""
+    """Return the URL to request, without its fragment and tracking parameters.
+
+    Unlike the canonical URL, it keeps the host and the path.
+    """
     parts = urlsplit(url)
     pairs = [pair for pair in parts.query.split("&") if pair and not _is_tracking(pair)]
     fragment = parts.fragment if _is_route_fragment(parts.fragment) else ""
@@ -130,12 +133,12 @@ def strip_trackers(url: str) -> str:
 
 
 def is_home(url: str) -> bool:
-    """Whether a URL has nothing after its host."""
+    """Return whether a URL has nothing after its host."""
     return not url.partition("://")[2].partition("/")[2].strip("/")
 
 
 def is_story_like(url: str) -> bool:
-    """Whether a URL looks like that of a story rather than of a listing, a file, a shop or an account page."""
+    """Return whether a URL looks like that of a story rather than of a listing, a file, a shop or an account page."""
     try:
         parts = urlsplit(canonical(url))
     except BadUrl:
@@ -146,7 +149,7 @@ def is_story_like(url: str) -> bool:
 
 
 def is_listing_like(url: str) -> bool:
-    """Whether a URL is certainly not a story's: the home page, an asset, a section, a tag, a shop."""
+    """Return whether a URL is certainly not a story's: the home page, an asset, a section, a tag or a shop."""
     try:
         parts = urlsplit(canonical(url))
     except BadUrl:
@@ -157,7 +160,7 @@ def is_listing_like(url: str) -> bool:
 
 
 def is_gallery_like(url: str) -> bool:
-    """Whether a URL `is_listing_like` because it is a gallery's."""
+    """Return whether a URL looks like a photo gallery's, which is one reason for `is_listing_like` to be true."""
     try:
         return is_gallery(urlsplit(canonical(url)).path)
     except BadUrl:
@@ -165,7 +168,7 @@ def is_gallery_like(url: str) -> bool:
 
 
 def _resolve(base: str, link: str) -> str:
-    """The absolute form of a link on the page *base*. Raises ValueError if it has a broken IPv6 literal."""
+    """Return the absolute form of a link on the page *base*. Raises ValueError if it has a broken IPv6 literal."""
     link = _FEED_SCHEME.sub("", link.translate(_INVISIBLE).strip(), count=1)
     if bare_host := _BARE_HOST.match(link):
         return urljoin(base or "http:", f"//{link[bare_host.end() :]}")
@@ -194,7 +197,10 @@ def _normalize(url: str) -> str:
 
 
 def _split(url: str) -> SplitResult:
-    """Scheme and host in lower case and ASCII, no default port, no user; raises BadUrl."""
+    """Split a URL into its parts, with scheme and host in lower case and ASCII, and no default port or user.
+
+    Raises BadUrl if it is not a valid http or https URL.
+    """
     text = url.translate(_INVISIBLE).strip()
     text = text.replace("&amp;", "&").replace("&#038;", "&").replace("&#38;", "&")
     if len(text) > MAX_LENGTH:
@@ -225,7 +231,7 @@ def _ascii_host(host: str) -> str:
 
 
 def _unwrap_amp_cache(parts: SplitResult) -> SplitResult:
-    """The page behind an AMP cache or a search engine's viewer."""
+    """Return the URL of the page behind an AMP cache or a search engine's viewer. Any other URL is unchanged."""
     for _ in range(3):  # caches may be nested, but not endlessly
         match = _AMP_CACHE.fullmatch(parts.netloc + parts.path)
         if match is None or (match["kind"] == "amp") == match["host"].lower().endswith("ampproject.org"):
@@ -240,7 +246,7 @@ def _unwrap_amp_cache(parts: SplitResult) -> SplitResult:
 
 
 def _main_host(host: str, domain: str) -> str:
-    """The host without labels such as "www", "m" and "amp"."""
+    """Return the host without labels such as "www", "m" and "amp"."""
     labels = (re.sub(r"^(?:amp-)+(?=.)", "", label) for label in host.removesuffix(domain).split("."))
     subdomains = [label for label in labels if label and not _VIEW_LABEL.fullmatch(label)]
     return ".".join((*subdomains, domain))
@@ -260,7 +266,10 @@ def _normalize_path(path: str) -> str:
 
 
 def _strip_amp(segments: list[str]) -> list[str]:
-    """The path segments without those that select the AMP version. In "/tag/amp", "amp" is a subject and stays."""
+    """Return the path segments without those that select the AMP version.
+
+    In "/tag/amp", "amp" is a subject and stays.
+    """
     if [segment.lower() for segment in segments[:2]] == ["platform", "amp"]:  # of a widely used publishing system
         segments = segments[2:]
     result: list[str] = []
@@ -304,7 +313,7 @@ def _escape(text: str, safe: str = "") -> str:
 
 
 def _lacks_story_key(declared: SplitResult, fetched: SplitResult) -> bool:
-    """Whether a declared URL lacks the query parameter or fragment that selects the story.
+    """Return whether a declared URL lacks the query parameter or fragment that selects the story.
 
     Templates declare "/story.php" for "/story.php?id=5", and the home page for "/?p=5".
     """
@@ -318,7 +327,7 @@ def _lacks_story_key(declared: SplitResult, fetched: SplitResult) -> bool:
 
 
 def _is_plausible_canonical(declared: str, fetched: str) -> bool:
-    """Whether the declared URL can be that of the fetched page. Both are normalised."""
+    """Return whether the declared URL can be that of the fetched page. Both must be normalised."""
     if declared == fetched:
         return True
     declared_parts, fetched_parts = urlsplit(declared), urlsplit(fetched)

@@ -107,7 +107,7 @@ def _has_long_text(book: ZipFile, name: str, max_bytes: int) -> bool:
 
 
 def _read_rows(sheet: Any, links: CellLinks) -> Iterator[Cells]:
-    """Each row ends with its last cell, so rows differ in length."""
+    """Yield the rows of an Excel sheet as text. Each row ends with its last cell, so rows differ in length."""
     sheet.reset_dimensions()  # some programs declare a wrong size, and openpyxl would read no further
     for row, values in enumerate(sheet.iter_rows(values_only=True), 1):
         cells = [_cell_text(value) for value in values]
@@ -117,7 +117,7 @@ def _read_rows(sheet: Any, links: CellLinks) -> Iterator[Cells]:
 
 
 def _cell_text(value: object) -> str:
-    """A cell as a spreadsheet displays it: an integer without a decimal point, a date as YYYY-MM-DD."""
+    """Format a cell as a spreadsheet displays it: an integer without a decimal point, a date as YYYY-MM-DD."""
     match value:
         case None:
             return ""

@@ -60,7 +60,7 @@ class KeyValueStore(Protocol):
 
 
 def is_valid_key(text: str) -> bool:
-    """Whether the text is 1 to MAX_KEY_BYTES bytes of UTF-8."""
+    """Return whether the text is 1 to MAX_KEY_BYTES bytes of UTF-8."""
     try:
         return 0 < len(text.encode()) <= MAX_KEY_BYTES
     except UnicodeEncodeError:

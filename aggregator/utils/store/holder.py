@@ -35,11 +35,11 @@ class LeaseHolder:
 
     @classmethod
     def from_dict(cls, value: Mapping[str, Any]) -> Self:
-        """The inverse of `to_dict`."""
+        """Build a holder from the fields that `to_dict` wrote."""
         return cls(value["holder"], value.get("place", ""), value.get("pid", 0), value.get("started", ""))
 
     def to_dict(self) -> dict[str, Any]:
-        """The fields as they are stored with a lease."""
+        """Return the holder's fields as they are stored with a lease."""
         return {"holder": self.name, "place": self.namespace, "pid": self.pid, "started": self.started}
 
     @property
@@ -56,7 +56,10 @@ class LeaseHolder:
 
 
 def _pid_namespace() -> str:
-    """Containers on one machine share the boot id but not their process ids, so both parts are needed."""
+    """Return a string of this machine's boot id and this process's PID namespace, or an empty one if unknown.
+
+    Containers on one machine share the boot id but not their process ids, so both parts are needed.
+    """
     try:
         boot_id = (PROC / "sys/kernel/random/boot_id").read_text().strip()
         return f"{boot_id} {os.readlink(PROC / 'self/ns/pid')}"

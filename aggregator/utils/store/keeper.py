@@ -34,7 +34,10 @@ class LeaseKeeper:
         self._thread: Thread | None = None
 
     def acquire(self, key: str) -> Lease:
-        """Raises IndexUnavailable, and LeaseHeld if any process holds the lease, including this one."""
+        """Acquire a lease, and keep renewing it in the background.
+
+        Raises IndexUnavailable, and LeaseHeld if any process holds the lease, including this one.
+        """
         if key in self._held:
             raise LeaseHeld(f"{key}: already held by this process")
         lease = self.leases.acquire(key)
@@ -50,7 +53,10 @@ class LeaseKeeper:
         return self._held.get(key)
 
     def release(self, key: str) -> None:
-        """Never raises: if the index is unavailable, the lease expires by itself."""
+        """Stop renewing a lease, and release it.
+
+        This never raises: if the index is unavailable, the lease expires by itself.
+        """
         with self._lock:
             lease = self._held.pop(key, None)
             if lease is None:

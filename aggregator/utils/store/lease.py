@@ -34,11 +34,11 @@ class Lease:
     token: int
 
     def to_dict(self) -> dict[str, Any]:
-        """The value of the lease's entry in the key-value store."""
+        """Return the value of the lease's entry in the key-value store."""
         return {**self.holder.to_dict(), "since": self.since.isoformat(), "until": self.until.isoformat()}
 
     def is_free(self, now: datetime) -> bool:
-        """Whether any process may acquire it, because it has expired or its holder has exited."""
+        """Return whether any process may acquire the lease, because it has expired or its holder has exited."""
         return self.until <= now or self.holder.has_ended
 
 
@@ -56,7 +56,10 @@ class LeaseManager:
         self._store = store
 
     def acquire(self, key: str) -> Lease:
-        """Raises LeaseHeld. A holder may acquire its own lease again, for example after a failed release."""
+        """Acquire the lease with this key. Raises LeaseHeld if another holder has it.
+
+        A holder may acquire its own lease again, for example after a failed release.
+        """
         entry = self._store.get_entry(KIND, key)
         now = self.now()
         if entry:
@@ -94,7 +97,10 @@ class LeaseManager:
         return held
 
     def release(self, held: Lease) -> None:
-        """Does nothing if the lease was lost. If the store cannot be reached, the lease expires by itself."""
+        """Release a lease by deleting its entry, or do nothing if the lease was lost.
+
+        If the store cannot be reached, the lease expires by itself.
+        """
         if self._store.delete_entry(KIND, held.key, held.token):
             return
         entry = self._store.get_entry(KIND, held.key)
@@ -118,7 +124,7 @@ def break_lease(store: KeyValueStore, key: str) -> None:
 
 
 def parse_lease(entry: StoreEntry) -> Lease:
-    """The inverse of `Lease.to_dict`."""
+    """Build a lease from its entry in the key-value store, as the inverse of `Lease.to_dict`."""
     since = datetime.fromisoformat(entry.value["since"])
     until = datetime.fromisoformat(entry.value["until"])
     return Lease(entry.key, LeaseHolder.from_dict(entry.value), since, until, entry.version)
