@@ -68,9 +68,10 @@ class SimulatedWeek:
 
 
 def simulate_last_week(index: Index, watch: Watch, query: Node, now: datetime) -> SimulatedWeek:
-    """The messages for last week's events, as if each story had arrived when it was published. Updates are left out.
+    """Return the messages that a watch would have sent for last week's events, without updates.
 
-    The last message may be in the future, because the pace holds its events back.
+    Each story is treated as if it had arrived when it was published. The last message may be in the future, because
+    the pace holds its events back.
     """
     scope = WatchScope.from_query(query)
     start = (now - WEEK).replace(minute=0, second=0, microsecond=0)

@@ -38,7 +38,10 @@ class BulletinSender:
     retry_times: dict[str, datetime] = field(default_factory=dict)
 
     def deliver_pending(self, claimed: ClaimedWatch) -> None:
-        """Oldest first. Raises ClaimLost."""
+        """Attempt the pending deliveries of a watch's bulletins, oldest first.
+
+        A channel that is suspended, or is not yet due for a retry, is skipped. Raises ClaimLost.
+        """
         for slot in list(claimed.slots):
             for delivery in slot.outgoing.pending(self.watch.channels):
                 failure = claimed.state.failure_of(delivery.channel)
@@ -50,7 +53,10 @@ class BulletinSender:
                     slot = self._attempt(claimed, slot, delivery)
 
     def _attempt(self, claimed: ClaimedWatch, slot: BulletinSlot, delivery: Delivery) -> BulletinSlot:
-        """The attempt is stored before it is made, so that after a crash the message is resent with the same id."""
+        """Try to send a bulletin to one channel, and return its slot with the outcome recorded.
+
+        The attempt is stored before it is made, so that after a crash the message is resent with the same id.
+        """
         now, channel = self.clock(), delivery.channel
         claimed.renew(now)
         attempt = replace(delivery, state="sending", attempts=delivery.attempts + 1, at=now)

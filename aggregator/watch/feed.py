@@ -14,19 +14,20 @@ from aggregator.watch.watch import Watch
 
 
 def feed_path(secret: str) -> str:
-    """The URL path of a watch's feed. It is derived from the watch's secret and doesn't reveal it."""
+    """Return the URL path of a watch's feed. It is derived from the watch's secret and doesn't reveal it."""
     token = base64.urlsafe_b64encode(hmac.digest(secret.encode(), b"feed", "sha256")).decode().rstrip("=")
     return f"/feeds/watches/{token}.atom"
 
 
 def current_feed_path(index: Index, name: str) -> str:
-    """The URL path of the feed of the watch with this name. Raises UnknownWatch."""
+    """Return the URL path of the feed of the watch with this name. Raises UnknownWatch."""
     return feed_path(get_feed_secret(index, name))
 
 
 def get_feed(index: Index, path: str, feed_url: str, web: str = "", parser: WatchQueryParser | None = None) -> str:
-    """The Atom feed at a URL path. web: the base URL of our web pages. Raises UnknownWatch.
+    """Render the Atom feed of the watch that has this URL path. Raises UnknownWatch.
 
+    web: the base URL of our web pages.
     parser: lets the feed leave out the alerts that no longer match the watch after a correction.
     """
     watch = _find_watch(index, path)

@@ -16,7 +16,7 @@ _WINTER_AND_SUMMER = (datetime(2026, 1, 15), datetime(2026, 7, 15))  # noqa: DTZ
 
 
 def normalise_quiet_hours(text: str) -> str:
-    """As HH:MM-HH:MM, or empty. Raises BadInput."""
+    """Convert quiet hours such as "10pm-7am" to HH:MM-HH:MM. Empty text stays empty. Raises BadInput."""
     if not text:
         return ""
     if match := _RANGE.fullmatch(text.strip().lower()):
@@ -29,7 +29,10 @@ def normalise_quiet_hours(text: str) -> str:
 
 
 def normalise_timezone(text: str) -> str:
-    """The IANA name for that name, or for its city alone: "los angeles". Raises BadInput."""
+    """Return the IANA name of a time zone that is given by that name, or by its city alone ("los angeles").
+
+    Raises BadInput if the zone is unknown.
+    """
     with suppress(KeyError, ValueError, OSError):
         return ZoneInfo(text).key
     names = _zones_by_name().get(_fold(text), [])
@@ -43,7 +46,11 @@ def normalise_timezone(text: str) -> str:
 
 
 def _format_time(hours: str, minutes: str | None, half: str | None, has_am_or_pm: bool) -> str:
-    """half: "a" or "p". Empty for an invalid time, and for the 10 of "10-7am", which may be in the evening."""
+    """Format a time as 24-hour HH:MM, or return an empty string if it is invalid or ambiguous.
+
+    The 10 of "10-7am" is ambiguous, because it may be in the evening.
+    half: "a" or "p", for am or pm.
+    """
     hour = int(hours)
     is_on_clock_face = 1 <= hour <= 12
     if hour > 23 or (has_am_or_pm and is_on_clock_face != bool(half)):

@@ -23,7 +23,7 @@ class RevokedWatches:
 
 
 def list_visible_watches(index: Index, key_name: str) -> tuple[Watch, ...]:
-    """The shared watches and the key's own, sorted by name."""
+    """Return the shared watches and the key's own, sorted by name."""
     return tuple(watch for watch in list_watches(index) if watch.is_visible_to(key_name))
 
 
@@ -37,7 +37,11 @@ def find_visible_watch(index: Index, name: str, key_name: str) -> Watch | None:
 
 
 def log_watch_change(index: Index, now: datetime, by: str, verb: str, watch: Watch, details: str = "") -> None:
-    """verb: such as "Paused". The entry of a private watch is as private as the watch."""
+    """Record a change to a watch in the audit log.
+
+    The entry for a private watch is as private as the watch.
+    verb: what was done, such as "Paused".
+    """
     text = f"{verb} the watch “{watch.label}”" + (f": {details}" if details else "")
     audit_log.log_change(index, now, by, "watch", text, owner=watch.owner if watch.is_private else "")
 

@@ -69,7 +69,7 @@ class WatchState:
         return replace(self, health=(*others, failure) if failure else others)
 
     def with_fingerprints(self, fingerprints: Mapping[str, str]) -> WatchState:
-        """Keeps the MAX_FINGERPRINTS most recently checked clusters."""
+        """Return the state with these fingerprints added, keeping the MAX_FINGERPRINTS last checked clusters."""
         older = [(cluster, value) for cluster, value in self.states.items() if cluster not in fingerprints]
         return replace(self, states=dict([*older, *fingerprints.items()][-MAX_FINGERPRINTS:]))
 
@@ -177,12 +177,12 @@ class ClaimedWatch:
 
 
 def load_state(index: Index, name: str) -> WatchState:
-    """For reading only."""
+    """Return the stored state of a watch, or an empty one. It is for reading only."""
     return WATCH_STATES.get(index, name) or WatchState()
 
 
 def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
-    """The stored bulletins of a watch, oldest first."""
+    """Return the stored bulletins of a watch, oldest first."""
     return _parse_bulletins(BULLETINS.read_versioned(index), name)
 
 
@@ -193,7 +193,10 @@ def _parse_bulletins(listed: Sequence[BulletinEntry], name: str) -> list[Bulleti
 
 
 def suspended_channels(index: Index, names: Collection[str] = ()) -> Iterator[str]:
-    """A line "WATCH CHANNEL: error" for each suspended channel. names: empty means all watches."""
+    """Yield a line "WATCH CHANNEL: error" for each suspended channel.
+
+    names: the watches to look at. If it is empty, all are.
+    """
     watch_names = {watch.name for watch in list_watches(index) if not names or watch.name in names}
     for entry in WATCH_STATES.read_versioned(index):
         if entry.key not in watch_names:

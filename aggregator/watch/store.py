@@ -76,17 +76,17 @@ _ALERT_ENTRIES = EntryTable[Mapping[str, Any]].of_json(ALERT_KIND)  # states, bu
 
 
 def list_watches(index: Index) -> tuple[Watch, ...]:
-    """Sorted by name."""
+    """Return all stored watches, sorted by name."""
     return tuple(stored.watch for stored in WATCHES.read(index).values())
 
 
 def get_watch(index: Index, name: str) -> Watch:
-    """Raises UnknownWatch."""
+    """Return the stored watch with this name. Raises UnknownWatch if there is none."""
     return _get_stored(index, name).watch
 
 
 def list_earlier_versions(index: Index, watch: Watch) -> list[Watch]:
-    """The watch with each query that it had until recently, oldest first."""
+    """Return a copy of the watch for each query that it had until recently, oldest first."""
     stored = WATCHES.get(index, watch.name)
     earlier = stored.earlier_queries if stored else []
     return [_restore_version(watch, fields) for fields in earlier]
@@ -97,7 +97,7 @@ def _restore_version(watch: Watch, query_fields: dict[str, Any]) -> Watch:
 
 
 def get_feed_secret(index: Index, name: str) -> str:
-    """The secret from which a watch's current feed URL is derived. Raises UnknownWatch."""
+    """Return the secret from which a watch's current feed URL is derived. Raises UnknownWatch."""
     return _get_stored(index, name).feed_secret
 
 
@@ -108,7 +108,7 @@ def replace_feed_secret(index: Index, name: str) -> None:
 
 
 def signing_keys(index: Index, name: str) -> Callable[[str], str]:
-    """A function from a channel of the watch to its signing key. Raises UnknownWatch.
+    """Return a function that gives the signing key for a channel of the watch. Raises UnknownWatch.
 
     Each receiver has its own key, so that none can forge messages to another. Only the channels in the stored list
     "sharing" use the watch's secret itself: the first webhook, or all channels if there is no such list.
@@ -158,7 +158,10 @@ def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Wat
 
 
 def _add_earlier_query(earlier: list[dict[str, Any]], before: Watch, after: Watch) -> list[dict[str, Any]]:
-    """The earlier queries with that of `before`, and without those that were replaced long ago or don't fit."""
+    """Return a watch's earlier queries with that of `before` added.
+
+    Queries that were replaced long ago, or that don't fit into the size limit, are dropped.
+    """
     oldest_change = after.query_since - KEEP_EARLIER_QUERIES
     fields = to_dict(before)
     queries = [*earlier, {name: fields.get(name) for name in _QUERY_FIELDS}]
@@ -186,7 +189,10 @@ def resume_watch(index: Index, name: str, now: datetime) -> Watch:
 
 
 def remove_watch(index: Index, name: str) -> None:
-    """Also removes its state and bulletins. Whoever has unsubscribed stays unsubscribed. Raises UnknownWatch."""
+    """Delete a watch, along with its state and bulletins.
+
+    Whoever has unsubscribed stays unsubscribed. Raises UnknownWatch.
+    """
     if not WATCHES.delete(index, name):
         raise _unknown_watch(name)
     for entry in _ALERT_ENTRIES.read_versioned(index):
@@ -198,7 +204,7 @@ def remove_watch(index: Index, name: str) -> None:
 
 
 def unsubscribed_channels(index: Index, watch: Watch) -> tuple[str, ...]:
-    """The channels of a watch whose recipients have unsubscribed."""
+    """Return the channels of a watch whose recipients have unsubscribed."""
     return tuple(channel.text for channel in watch.parsed_channels if has_unsubscribed(index, watch.name, channel))
 
 

@@ -156,7 +156,7 @@ def _may_send_turn(events: EventLoader, story: Story, turns_after: datetime | No
 
 
 def _is_known_without_alert(events: EventLoader, watch: Watch, story: Story) -> bool:
-    """Whether the story's news is from before the watch began, or was sent by an alert that a restore has lost."""
+    """Return whether a story's news is from before the watch began, or was sent by an alert that a restore lost."""
     return news_time(story) < watch.since or (events.skipped is not None and events.skipped.covers(story))
 
 
@@ -187,7 +187,7 @@ def _find_changed_events(events: EventLoader, history: AlertHistory, now: dateti
 
 
 def _follow_merges(history: AlertHistory, stories: Sequence[Story]) -> AlertHistory:
-    """What was sent about a story counts for the one that it has been merged into."""
+    """Return the alert history updated so that what was sent about a story counts for the one it was merged into."""
     merged = {short_id(id): story for story in stories for id in story.other_ids}
 
     def follow(alert: Alert, at: datetime) -> Alert:
@@ -209,8 +209,9 @@ def _follow_merges(history: AlertHistory, stories: Sequence[Story]) -> AlertHist
 def _create_judge(
     scope: WatchScope, recent: Sequence[tuple[datetime, Alert]], stored: Mapping[str, Story]
 ) -> tuple[UrgencyJudge, set[str]]:
-    """A judge that knows the recent alerts, and the stories that were since rewritten with other grave news.
+    """Build an `UrgencyJudge` that knows the recent alerts, and return it with the ids of superseded stories.
 
+    Those are the stories that were since rewritten with other grave news.
     stored: the stories of the watch's events. All ids are short ones.
     """
     sent_at = {id: at for at, alert in recent for id in alert.stories if id in stored}
@@ -224,13 +225,13 @@ def _create_judge(
 
 
 def _sent_stories(event: AnalysedEvent, alerts: Iterable[Alert]) -> set[str]:
-    """The ids of the stories that these alerts linked to, and of their originals."""
+    """Return the ids of the event's stories that these alerts linked to, and of their originals."""
     ids = {alert.story for alert in alerts}.intersection(event.stories)
     return ids | {event.stories[id].duplicate_of or id for id in ids}
 
 
 def news_since(events: EventLoader, cluster: str, since: datetime) -> tuple[Fact, ...]:
-    """What is new about an event since a time. Empty if the event itself is newer."""
+    """Return the facts about an event that are new since a time, or nothing if the event itself is newer."""
     stories = [story for story in events.stories(cluster) if story.is_news]
     knowledge = _knowledge_at(events, since, cluster, stories)
     if knowledge is None:
@@ -242,7 +243,7 @@ def news_since(events: EventLoader, cluster: str, since: datetime) -> tuple[Fact
 def _matching_stories(
     events: EventLoader, watch: Watch, scope: WatchScope, now: datetime
 ) -> Mapping[str, Sequence[Story]]:
-    """The matches whose news was first seen since the watch started, by cluster."""
+    """Return the matching stories whose news was first seen since the watch started, by cluster."""
     start = max(watch.since, now - MAX_DELAY)
     matches: dict[str, list[Story]] = defaultdict(list)
     for story in events.index.scan(all_of(scope.reportable, Between(start, None, "fetched"))):
@@ -253,7 +254,10 @@ def _matching_stories(
 
 
 def _is_old_news(events: EventLoader, story: Story, now: datetime) -> bool:
-    """Whether the story is muted, or was already old when its site was added. One missed during an outage is not."""
+    """Return whether the story is muted, or was already old when its site was added.
+
+    A story that was missed during an outage is not old news.
+    """
     if ALL_WATCHES in events.muted and news_key(story) in events.muted[ALL_WATCHES]:
         return True
     if story.first_seen - story.time <= MAX_BACKLOG_AGE or news_time(story) > story.first_seen:
@@ -263,11 +267,11 @@ def _is_old_news(events: EventLoader, story: Story, now: datetime) -> bool:
 
 
 def _relevant_stories(events: EventLoader, event: AnalysedEvent, scope: WatchScope, sent: Collection[str]) -> set[str]:
-    """The ids of the event's stories that concern the watch, because an event may also hold stories about others.
+    """Return the ids of the event's stories that concern the watch, since an event may hold stories about others.
 
-    A follow-up often lacks the words of the query. So unless the query excludes it, a story also counts if it is about
-    a watched person or, without any, about the subject of a match. A denial need only name them, and what may
-    take back a death need name nobody whom we know.
+    A follow-up often lacks the words of the query. So unless the query excludes it, a story also counts if it is
+    about a watched person or, without any, about the subject of a match. A denial need only name them, and a story
+    that may take back a death need not name anybody whom we know.
     """
 
     def find(query: Node) -> set[str]:
@@ -350,7 +354,10 @@ def _is_recent(fact: Fact, now: datetime) -> bool:
 
 
 def _knowledge_from(alerts: Iterable[Alert]) -> ReaderKnowledge | None:
-    """What earlier alerts reported; they may be about two events that have merged since. None without alerts."""
+    """Return the stories and facts that earlier alerts have reported, or None if there are no alerts.
+
+    The alerts may be about two events that have merged since.
+    """
     stories, facts = set[str](), set[str]()
     for alert in alerts:
         stories.update(alert.stories)

@@ -65,7 +65,10 @@ class AnalysedEvent:
 
     @classmethod
     def from_stories(cls, cluster: str, stories: Sequence[Story], outlets: Outlets, zone: tzinfo) -> AnalysedEvent:
-        """stories: at least one. zone: for the times in sentences."""
+        """Analyse the coverage of an event, and extract the facts from its stories.
+
+        stories: at least one. zone: the time zone for the times in sentences.
+        """
         by_id = {story.id: story for story in stories}
         coverage = analyse_coverage(cluster, stories, outlets, zone)
         facts = extract_facts(coverage, by_id, with_new_words=True)
@@ -117,29 +120,32 @@ class EventLoader:
             self._stories |= {cluster: _first_and_last(stories) for cluster, stories in by_cluster.items()}
 
     def stories(self, cluster: str) -> tuple[Story, ...]:
-        """The stories of a cluster, oldest first. Of a large cluster, only the first and the last ones."""
+        """Return the stories of a cluster, oldest first. For a large cluster, return only the first and last ones."""
         self.prefetch([cluster])
         return self._stories[cluster]
 
     def event(self, cluster: str, stories: Sequence[Story]) -> AnalysedEvent:
-        """The analysis of these stories of a cluster."""
+        """Return the analysis of these stories of a cluster, computing it only once."""
         key = cluster, frozenset(story.id for story in stories)
         if key not in self._events:
             self._events[key] = AnalysedEvent.from_stories(cluster, stories, self.outlets, self.zone)
         return self._events[key]
 
     def fingerprint(self, cluster: str) -> str:
-        """The fingerprint of the stories of a cluster."""
+        """Return the fingerprint of the stories of a cluster."""
         return fingerprint_stories(self.stories(cluster))
 
     def clusters(self, stories: Collection[str]) -> frozenset[str]:
-        """The current clusters of these story ids. Stories that were taken down are skipped."""
+        """Return the current clusters of the stories with these ids. Stories that were taken down are skipped."""
         if not stories:
             return frozenset()
         return frozenset(story.event_id for story in self.index.get(sorted(stories)) if story)
 
     def changed_since(self, since: datetime) -> list[Story]:
-        """The stories whose correction or retraction was first seen since this time. All watches share the search."""
+        """Return the stories whose correction or retraction was first seen since this time.
+
+        All watches share one search.
+        """
         if since not in self._changed:
             has_notice = any_of((Exact("is", "retracted"), Exact("is", "corrected")))
             stories = self.index.scan(all_of(has_notice, Between(since, None, "fetched")))
@@ -147,7 +153,10 @@ class EventLoader:
         return self._changed[since]
 
     def first_crawl(self, site: str, horizon: datetime) -> datetime | None:
-        """When a site was first crawled, or any time before *horizon* if it is older. None if it was never crawled."""
+        """Return when a site was first crawled, or None if it never was.
+
+        If that was before *horizon*, the result may be any time before *horizon*.
+        """
         if site not in self._first_crawls:
             first = None
             for page in self.index.scan_pages(site):
@@ -179,7 +188,10 @@ def _latest_meaning(at: datetime) -> datetime:
 
 
 def _first_and_last(stories: Sequence[Story]) -> tuple[Story, ...]:
-    """History was seen late, but must not take the place of the latest news."""
+    """Return the stories of an event that were published first, and those that were seen last.
+
+    History was seen late, but must not take the place of the latest news, so it is left out first.
+    """
     by_publication = sorted(stories, key=lambda story: (story.time, story.id))
     later = by_publication[MAX_FIRST_STORIES:]
     rest = sorted(later, key=lambda story: (not story.is_history, story.first_seen, story.id))

@@ -76,10 +76,10 @@ class ReaderKnowledge:
     facts: frozenset[str] = frozenset()
 
     def new_facts(self, facts: Iterable[Fact]) -> tuple[Fact, ...]:
-        """The facts that the reader doesn't know.
+        """Return the facts that the reader doesn't know.
 
-        An upgrade may find more in the same text. So a headline or statement in the unchanged text of a known story
-        is not news.
+        A new release of the program may find more in the same text. So a headline or statement in the unchanged text of
+        a known story is not news.
         """
         new = [fact for fact in facts if fact.key not in self.facts and not self._is_from_old_text(fact)]
         quoted = {fact.story for fact in new if fact.quote}
@@ -92,23 +92,23 @@ class ReaderKnowledge:
 
 
 def short_id(story: str) -> str:
-    """A prefix of a story id that is long enough to tell the stories of an event apart."""
+    """Return a prefix of a story id that is long enough to tell the stories of an event apart."""
     return story[:10]
 
 
 def news_key(story: Story) -> str:
-    """Identifies a story, until it is rewritten with other news."""
+    """Return a key that identifies a story, and that changes when the story is rewritten with other news."""
     rewrite = find_rewrite(story)
     return f"{short_id(story.id)}:{rewrite.before.number}" if rewrite else short_id(story.id)
 
 
 def change_key(story: Story, change: StoryChange) -> str:
-    """The key of the fact that a story was corrected, retracted or removed."""
+    """Return the key of the fact that a story was corrected, retracted or removed."""
     return f"{change.what}:{short_id(story.id)}"
 
 
 def headline_fact(story: Story, outlet: str) -> Fact:
-    """The fact that an outlet has a new headline."""
+    """Build the fact that an outlet has a new headline."""
     text, at = f"“{display_title(story)}” ({outlet})", news_time(story)
     return Fact(f"{REPORT}{news_key(story)}", text, story.id, at=at, is_edit=at != story.first_seen)
 
@@ -116,8 +116,10 @@ def headline_fact(story: Story, outlet: str) -> Fact:
 def extract_facts(
     coverage: Coverage, stories: Mapping[str, Story], *, with_new_words: bool = False
 ) -> tuple[Fact, ...]:
-    """Denials first, then statements, new headlines, corrections and removals, and follow-ups. stories: by id.
+    """Return the facts about an event that are worth an update.
 
+    Denials come first, then statements, new headlines, corrections and removals, and follow-ups.
+    stories: by id.
     with_new_words: include the follow-ups that only have new words, for somebody who watches this event.
     """
     facts = sorted(_statements(stories), key=lambda fact: not fact.key.startswith("denial:"))
@@ -134,7 +136,10 @@ def extract_facts(
 
 
 def is_standing(story: Story, stories: Mapping[str, Story]) -> bool:
-    """Whether neither the story nor its original has been withdrawn. stories: those of its event, by id."""
+    """Return whether neither the story nor its original has been withdrawn.
+
+    stories: those of its event, by id.
+    """
     return not story.is_withdrawn and not stories.get(story.duplicate_of or "", story).is_withdrawn
 
 
@@ -143,10 +148,10 @@ def keys_to_store(facts: Collection[Fact]) -> tuple[str, ...]:
 
 
 def _statements(stories: Mapping[str, Story]) -> Iterator[Fact]:
-    """The denials and on-the-record statements, oldest first.
+    """Yield a fact for each denial and on-the-record statement, oldest first.
 
-    Every outlet words the same statement differently, so the key is the label and the speaker's last name. It is
-    hashed because it outlives a takedown of the story.
+    Every outlet words the same statement differently, so the key is the label and the speaker's last name. The name
+    is hashed because the key outlives a takedown of the story.
     """
     for group in group_citations(story for story in stories.values() if is_standing(story, stories)):
         story = stories[group.citation.story]
@@ -163,7 +168,10 @@ def _statements(stories: Mapping[str, Story]) -> Iterator[Fact]:
 
 
 def _added_at(story: Story, sentence: str) -> datetime | None:
-    """When an edit added a sentence to a story. None if it was in the first text, or on a page that we had missed."""
+    """Return when an edit added a sentence to a story.
+
+    The result is None if the sentence was in the first text, or on a page that we had missed.
+    """
     revisions = all_revisions(story)
     first = next((text for text in revisions if sentence in text.title or sentence in text.body), revisions[-1])
     texts = {text.text_hash: text for text in revisions}
@@ -173,7 +181,10 @@ def _added_at(story: Story, sentence: str) -> datetime | None:
 
 
 def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Story]) -> Iterator[Fact]:
-    """The headlines that say something that the stories before them didn't. Any other may still be a follow-up."""
+    """Yield a fact for each headline that says something that the stories before it didn't.
+
+    Any other headline may still be yielded as a follow-up.
+    """
     entries = [entry for entry in timeline if not entry.copy_of and not stories[entry.story].is_withdrawn]
     position = find_first_reversal([entry.title for entry in entries])
     reversal = None if position is None else entries[position]
@@ -206,9 +217,10 @@ def _list_texts_by_arrival(
 def _has_own_news(
     story: Story, stored: Story, entry: TimelineEntry, earlier: Sequence[Story], known_words: set[str]
 ) -> bool:
-    """Whether a headline has new words, from an outlet that has sources of its own or follows up its own story.
+    """Return whether a headline has new words, and its outlet has sources of its own or follows up its own story.
 
-    Unless it does both, half of the words must be new, because each report picks other details of the same news.
+    Unless the outlet does both, half of the words must be new, because each report picks other details of the same
+    news.
     """
     is_rewritten = story.first_seen != stored.first_seen
     follows_itself = is_rewritten or all(other.site == story.site for other in earlier)
@@ -247,7 +259,7 @@ def _says_more(text: str, known_words: set[str], min_share: float = MIN_NEW_SHAR
 
 
 def _announces_again(story: Story, earlier: Sequence[Story]) -> bool:
-    """Whether it is one more outlet's first report of a death, a pregnancy or the like."""
+    """Return whether a story announces a death, a pregnancy or the like that another outlet has announced before."""
     if not story.happenings or not has_wording(story.title, "announcement"):
         return False
     others = (other for other in earlier if other.site != story.site and has_wording(other.title, "announcement"))
@@ -255,7 +267,10 @@ def _announces_again(story: Story, earlier: Sequence[Story]) -> bool:
 
 
 def _is_retold(story: Story, sentence: str, stories: Iterable[Story]) -> bool:
-    """Whether a statement only repeats earlier stories. After a rumour or a denial, it is news that it is on record."""
+    """Return whether a statement only repeats earlier stories.
+
+    After a rumour or a denial it never does, because then it is news that the statement is on record.
+    """
     earlier = [other for other in stories if other.first_seen < story.first_seen]
     if not earlier or any(other.evidence and other.evidence.label != "on_record" for other in earlier):
         return False
@@ -267,7 +282,10 @@ def _is_retold(story: Story, sentence: str, stories: Iterable[Story]) -> bool:
 
 
 def _texts_with_news(story: Story) -> tuple[Story, ...]:
-    """A rewritten story counts as two: one with its former text, and one that was first seen at the rewrite."""
+    """Return the story alone, or two versions of it if it was rewritten with other news.
+
+    One version has its former text, and the other counts as first seen at the rewrite.
+    """
     rewrite = find_rewrite(story)
     if rewrite is None:
         return (story,)

@@ -61,7 +61,7 @@ class GraveNews:
     thread: str | None = field(default=None, compare=False)
 
     def repeats(self, earlier: GraveNews, *, is_same_event: bool = False) -> bool:
-        """Whether a reader who knows the earlier news can wait for this."""
+        """Return whether this news repeats the earlier news, so that a reader who knows that one can wait for it."""
         is_part_of_case = self.kind == "allegation" and earlier.kind in LEGAL_KINDS
         if self.kind != earlier.kind and not is_part_of_case:
             return False
@@ -80,9 +80,10 @@ class GraveNews:
 
 
 def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
-    """The grave news of a story, gravest first. watched: ids; if there are any, it must concern one of them.
+    """Return the grave news of a story, such as a death or an arrest, the gravest first.
 
     Only an English headline has any. In other languages, we can't recognise a repeat, or what takes the news back.
+    watched: ids of people. If there are any, the news must concern one of them.
     """
     if not has_english_headline(story):
         return []
@@ -128,7 +129,10 @@ class UrgencyJudge:
             self._sent_urgent += stories
 
     def urgency(self, story: Story, same_event: Sequence[Story] = ()) -> str:
-        """The gravest of URGENT_KINDS that is new in a story, or empty. same_event: known stories of its event."""
+        """Return the gravest of URGENT_KINDS that is new in a story, or an empty string.
+
+        same_event: the known stories of its event.
+        """
         for news in find_grave_news(story, self._watched):
             if news.kind == "denial" and not self._denies_urgent_news(story):
                 continue
@@ -140,7 +144,10 @@ class UrgencyJudge:
         return ""
 
     def choose(self, stories: Iterable[Story], same_event: Sequence[Story] = ()) -> tuple[Story, str] | None:
-        """The gravest urgency among the stories, with the best headline that has it. None if none is urgent."""
+        """Return the story with the best headline for the gravest new urgency, together with that urgency.
+
+        The result is None if no story is urgent.
+        """
         rated = [(story, self.urgency(story, same_event)) for story in stories]
         for kind in URGENT_KINDS:
             if candidates := [story for story, urgency in rated if urgency == kind]:
@@ -148,7 +155,10 @@ class UrgencyJudge:
         return None
 
     def _denies_urgent_news(self, denial: Story) -> bool:
-        """Whether a denial concerns an urgent alert, unless another one has already taken that death or arrest back."""
+        """Return whether a denial concerns news that was sent as an urgent alert.
+
+        The result is False if another urgent alert has already taken that death or arrest back.
+        """
         concerned = [sent for sent in self._sent_urgent if _is_same_matter(denial, sent)]
         claims = [sent for sent in concerned if GRAVE_HAPPENINGS.intersection(sent.happenings, denial.happenings)]
         claims += [sent for sent in concerned if refutes_grave_news(denial, sent)]
@@ -164,7 +174,10 @@ class UrgencyJudge:
 
 
 def _is_same_matter(denial: Story, sent: Story) -> bool:
-    """Whether a denial concerns a story: by its event or thread, or by a person and a topic or word of its headline."""
+    """Return whether a denial concerns a story that was sent.
+
+    It does if they share an event or a thread, or a person as well as a topic or a word of their headlines.
+    """
     if denial.event_id == sent.event_id or (denial.thread and denial.thread == sent.thread):
         return True
     sent_people = {person.id for person in sent.people}.union(whose_news(sent))
@@ -183,7 +196,7 @@ def _firmness(mention: HappeningMention, story: Story) -> Firmness:
 
 
 def _words(story: Story) -> frozenset[str]:
-    """The stems of the headline and the opening, without names and the words that any such story has."""
+    """Return the stems of the headline and the opening, without names and stock words for lawsuits and accusations."""
     text = f"{story.title} {story.body[:OPENING_CHARS]}".lower()
     for pattern in (section_pattern("headlines.txt", "lawsuit"), section_pattern("grammar.txt", "accusation")):
         text = pattern.sub("", text)
@@ -191,7 +204,10 @@ def _words(story: Story) -> frozenset[str]:
 
 
 def _lawsuits_in_opening(story: Story) -> Iterator[HappeningMention]:
-    """A headline often gives only the accusation, and the first sentence says that it comes from a new lawsuit."""
+    """Yield the lawsuits that a story's opening mentions, if its headline has none.
+
+    A headline often gives only the accusation, and the first sentence says that it comes from a new lawsuit.
+    """
     if "lawsuit" in detect_happenings(story.title) or not has_classifier(story):
         return
     opening = parse_opening(story)
@@ -201,7 +217,10 @@ def _lawsuits_in_opening(story: Story) -> Iterator[HappeningMention]:
 
 
 def _denials(story: Story) -> Iterator[HappeningMention]:
-    """The denial with which a story is labelled. The headline says whom it concerns, unless it denies nothing."""
+    """Yield a mention of the denial, with the people whom it concerns, if the story is labelled as a denial.
+
+    The headline says whom it concerns, unless it denies nothing.
+    """
     if _label(story) != "denial":
         return
     headline = Headline.parse(story.title, title_mentions(story))
@@ -214,7 +233,10 @@ def _denials(story: Story) -> Iterator[HappeningMention]:
 
 
 def _allegations(story: Story) -> Iterator[HappeningMention]:
-    """The allegation of a crime, even if the story also has a denial. A charge in court is judged as a happening."""
+    """Yield a mention of the allegation if the headline alleges a crime, even if the story also has a denial.
+
+    A charge in court is left out, because it is judged as a happening.
+    """
     if _label(story) not in ("allegation", "denial"):
         return
     headline = Headline.parse(story.title, title_mentions(story))

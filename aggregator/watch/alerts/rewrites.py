@@ -18,7 +18,7 @@ class Rewrite:
 
 
 def find_rewrite(story: Story) -> Rewrite | None:
-    """The latest edit that brought news."""
+    """Return the latest edit that put other news into a story, or None if there is none."""
     for after, before in pairwise(reversed(all_revisions(story))):
         if is_rewrite(StoryText(after.body, after.title), StoryText(before.body, before.title), story.kind):
             return Rewrite(before, after.fetched)
@@ -26,6 +26,6 @@ def find_rewrite(story: Story) -> Rewrite | None:
 
 
 def news_time(story: Story) -> datetime:
-    """When we first saw the news that the story has now."""
+    """Return when we first saw the news that the story has now."""
     rewrite = find_rewrite(story)
     return rewrite.at if rewrite else story.first_seen

@@ -32,9 +32,9 @@ class RatedStory:
 
 
 def is_spike(index: Index, query: Node, now: datetime) -> bool:
-    """Whether a query suddenly has far more stories than usual.
+    """Return whether a query suddenly has far more stories than usual.
 
-    It compares shares of all stories, so a new index, new sites and a busy day are no spike.
+    It compares shares of all stories, so a new index, new sites or a busy day don't cause a spike.
     """
     borders = (now - SPIKE_WINDOW - USUAL_PERIOD, now - SPIKE_WINDOW, now + timedelta(seconds=1))
     before, recent = index.timeline(query, borders)
@@ -50,7 +50,7 @@ def is_spike(index: Index, query: Node, now: datetime) -> bool:
 def choose_urgent(
     index: Index, scope: WatchScope, pending: Sequence[RatedStory], sent: Sequence[RatedStory], now: datetime
 ) -> list[RatedStory]:
-    """What to send at once. For a spike, that is the first of its pending events.
+    """Return the pending stories to send at once: the urgent ones, or else the first that is part of a spike.
 
     pending: a story for each event that is waiting. sent: the urgent ones that were sent before.
     """
@@ -70,7 +70,7 @@ def choose_urgent(
 def select_urgent(
     index: Index, scope: WatchScope, alerts: Sequence[Alert], history: AlertHistory, now: datetime
 ) -> tuple[Alert, ...]:
-    """The alerts to send at once."""
+    """Return the alerts to send at once, because their news is grave or is part of a spike in coverage."""
 
     def rate(timed: Sequence[tuple[datetime, Alert]]) -> list[RatedStory]:
         stories = index.get([alert.story for _, alert in timed]) if timed else ()
@@ -85,7 +85,11 @@ def select_urgent(
 
 
 def _spike_queries(scope: WatchScope, story: Story) -> Iterator[Node]:
-    """Each watched person is measured separately, so that one who is always in the news doesn't hide the others."""
+    """Yield the queries to check for a spike: one for each watched person whom the story is about.
+
+    Each person is measured separately, so that one who is always in the news doesn't hide the others. For a watch
+    without people, its own query is checked.
+    """
     if not scope.watched:
         yield scope.reportable
     for name in wanted_values(scope.query, "name"):

@@ -13,7 +13,10 @@ from aggregator.search.names.name_words import is_ordinary
 
 
 def keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
-    """The query in today's words: "cast" follows the name of a show, and a name of one word loses its quotes."""
+    """Rewrite an old watch's query in today's syntax, so that it still follows the same people.
+
+    "cast" is added after the name of a show, and a name of one word loses its quotes.
+    """
     match node:
         case And() | Or() | Not():
             return map_children(node, lambda child: keep_people(child, gazetteer))
@@ -29,7 +32,7 @@ def keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
 
 
 def keep_word_forms(node: Node) -> Node:
-    """The query with each quoted phrase also in its other forms: "Silver Gull" finds "Silver Gulls"."""
+    """Return the query with each quoted phrase also matching its other forms: "Silver Gull" finds "Silver Gulls"."""
     match node:
         case And() | Not():
             return map_children(node, keep_word_forms)
@@ -42,7 +45,10 @@ def keep_word_forms(node: Node) -> Node:
 
 
 def _meant_cast(show: NameMatch, words: Sequence[str], names: Sequence[NameMatch], gazetteer: Gazetteer) -> bool:
-    """A name that is listed as a work never did. One of ordinary words did only alone, or beside a member's name."""
+    """Return whether the name of a show in an old query used to mean its cast.
+
+    A name that is listed as a work never did. One of ordinary words did only alone, or beside a member's name.
+    """
     name = key(show.text)
     if show.kind != "show" or (" " in name and any(not meaning.people for meaning in get_meanings(gazetteer).of(name))):
         return False

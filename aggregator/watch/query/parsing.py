@@ -89,7 +89,10 @@ class WatchQueryParser:
 
     @classmethod
     def from_config(cls, config: Config, now: datetime, index: Index | None = None) -> Self:
-        """index: lets queries name sites by their outlets."""
+        """Build a parser with the project's people, time zone and synonyms.
+
+        index: lets queries name sites by their outlets.
+        """
         gazetteer = cache(lambda: load(config.people_file))
         clock = Clock(ZoneInfo(config.timezone), now)
         return cls.from_gazetteer(gazetteer, clock, index, load_synonyms(config.synonyms_file))
@@ -102,7 +105,10 @@ class WatchQueryParser:
         index: Index | None = None,
         synonyms: OwnSynonyms = NO_SYNONYMS,
     ) -> Self:
-        """synonyms: must be the project's unless the query is a visitor's, or a watch would mean different things."""
+        """Build a parser from a gazetteer and a clock.
+
+        synonyms: must be the project's unless the query is a visitor's, or else a watch would mean different things.
+        """
         lookup = build_lookup(gazetteer, clock.period, index, clock.zone)
         return cls(gazetteer, lookup, clock.now, index, synonyms=synonyms)
 
@@ -140,7 +146,7 @@ class WatchQueryParser:
         return quote_roster_names(query, with_rosters(self.lookup, self.gazetteer))
 
     def for_watch(self, watch: Watch) -> Self:
-        """The parser that reads a watch's query as it was meant when it was stored."""
+        """Return a parser that reads a watch's query as it was meant when it was stored."""
         return replace(
             self, reads_old_queries=watch.has_old_query, reads_stored_queries=True, unlisted_names=watch.unlisted_names
         )
@@ -177,7 +183,7 @@ class WatchQueryParser:
             return ()
 
     def list_notes(self, query: WatchQuery) -> tuple[str, ...]:
-        """The notes to show to the user.
+        """Return the notes on a query to show to the user.
 
         Unlike `query.notes`, they say whom one word means, and don't doubt a name that headlines print.
         """
@@ -246,7 +252,10 @@ def _describe_name(chip: Chip) -> str:
 
 
 def _parse_time_phrase(lookup: Lookup, now: datetime, phrase: str) -> Period | None:
-    """Before December, "this winter" stays words to search for, as it was when earlier releases saved a watch."""
+    """Return the period that a phrase names, or None. "This winter" is read as the one that starts this year.
+
+    So before December, "this winter" stays words to search for, as it was when earlier releases saved a watch.
+    """
     year = now.astimezone(lookup.zone or now.tzinfo).year
     return lookup.when(phrase.replace("this winter", f"winter {year}")) if lookup.when else None
 

@@ -49,7 +49,7 @@ class WatchScope:
         return all_of(*(part for part in conditions(query) if isinstance(part, Not)))
 
     def allows(self, story: Story) -> bool:
-        """Whether a story may be in an alert."""
+        """Return whether a story may be in an alert."""
         return not story.is_history if self.wants_promotions else story.is_news
 
 
@@ -58,5 +58,5 @@ def _names_event(condition: Node) -> bool:
 
 
 def people_in_query(node: Node) -> Iterator[str]:
-    """The ids of the people whom a query looks for, without those whom it excludes."""
+    """Yield the ids of the people whom a query looks for, without those whom it excludes."""
     return wanted_values(node, "celebrity", "about")

@@ -18,7 +18,10 @@ from aggregator.watch.query.parsing import WatchQuery
 
 
 def query_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:
-    """Warnings about ambiguous, listed and misspelt names, unquoted titles, and unknown words and sites."""
+    """Yield warnings about likely mistakes in the query of a new watch.
+
+    They cover ambiguous and misspelt names, lists of names, unquoted titles, and unknown words and sites.
+    """
     yield from (chip.namesakes for chip in query.chips if chip.is_used and chip.namesakes)
     if _is_list_of_names(query):
         yield "a story must name all of these people; for news about any of them, write OR between the names."
@@ -30,7 +33,10 @@ def query_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gaze
 
 
 def _title_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer]) -> Iterator[str]:
-    """A search recognises an unknown title by today's headlines. A watch doesn't, so that its meaning never changes."""
+    """Yield a warning to use quotes if the query's words look like a title, such as that of a show.
+
+    A search recognises an unknown title by today's headlines. A watch doesn't, so that its meaning never changes.
+    """
     words = query.text.split()
     if not isinstance(query.parsed, Words) or len(words) < 2 or query.synonyms:  # quotes would lose those
         return
@@ -42,7 +48,7 @@ def _title_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gaz
 
 
 def _is_list_of_names(query: WatchQuery) -> bool:
-    """Whether the query has several names with commas between them, which mean AND."""
+    """Return whether the query has several names with commas between them, which mean AND."""
     names = [chip for chip in query.chips if chip.is_used]
     return len(names) > 1 and "," in query.text and isinstance(query.parsed, Words)
 
@@ -87,5 +93,5 @@ def _has_matches(index: Index, node: Node) -> bool:
 
 
 def _required_words(node: Node) -> Iterator[str]:
-    """The words that a query looks for, without those that it excludes."""
+    """Yield the words that a query looks for, without those that it excludes."""
     return (word for leaf in wanted_leaves(node) if isinstance(leaf, Words) for word in leaf.text.split())

@@ -99,7 +99,10 @@ def _render_ever_shorter(report: CoverageReport, config: Config) -> Iterator[Rep
 
 
 def _keep_main_events(person: PersonCoverage, max_events: int) -> PersonCoverage:
-    """Allegations and denials all stay, because a part of them could be an allegation without its denial."""
+    """Shorten a person's section to its biggest events, without its threads and chronology.
+
+    Allegations and denials all stay, because keeping only some could show an allegation without its denial.
+    """
     return replace(person, events=tuple(person.biggest_events[:max_events]), threads=(), chronology=None)
 
 
@@ -116,7 +119,7 @@ def _serialize(report: CoverageReport, total: CoverageReport | None) -> dict[str
 
 
 def _without_lists(report: CoverageReport) -> CoverageReport:
-    """Only the workbook lists every story."""
+    """Return the report without its lists of stories and reprints, which only the workbook shows."""
     people = tuple(replace(person, story_list=(), reprint_list=()) for person in report.people)
     return replace(report, people=people)
 

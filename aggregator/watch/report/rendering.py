@@ -29,17 +29,26 @@ class ReportMail:
 
 
 def render_text(report: CoverageReport, web: str = "") -> str:
-    """web: the address of our pages, if they are public."""
+    """Render a coverage report as plain text.
+
+    web: the address of our pages, if they are public.
+    """
     return _render("report.txt.jinja", report, web, "")
 
 
 def render_html(report: CoverageReport, web: str = "", name: str = "") -> str:
-    """A page that needs no other file, for printing and for mail. name: that of the service."""
+    """Render a coverage report as an HTML page that needs no other file, for printing and for mail.
+
+    name: the name of the service.
+    """
     return _render("report.html.jinja", report, web, name)
 
 
 def report_mail(report: CoverageReport, web: str = "", name: str = "", *, with_sections: bool = True) -> ReportMail:
-    """The parts of a mail. with_sections: if False, a long list has only its table. See `render_html` for the rest."""
+    """Render a coverage report as the parts of a mail: its subject, text, HTML and data.
+
+    with_sections: if False, a long list of people has only its table. See `render_html` for the other arguments.
+    """
     subject = f"{report.heading}, {report.period.name}"
     text = _render("report.txt.jinja", report, web, "", with_sections)
     html = _render("report.html.jinja", report, web, name, with_sections)
@@ -47,7 +56,7 @@ def report_mail(report: CoverageReport, web: str = "", name: str = "", *, with_s
 
 
 def report_query(report: CoverageReport) -> str:
-    """The query string of the report's page."""
+    """Return the URL query string of the web page that shows this report."""
     people = [
         ("q" if person.kind == "search" else "celebrity", person.query if person.kind == "title" else person.id)
         for person in report.people

@@ -70,7 +70,7 @@ class SectionSubject:
     text: str = ""
 
     def heads(self, story: Story) -> bool:
-        """Whether the headline of a story that matches `in_headline` names the subject."""
+        """Return whether a story's headline names the subject. The story must already match `in_headline`."""
         return not self.ids or headline_names(story, self.ids)
 
 
@@ -163,7 +163,10 @@ class SectionBuilder:
         return CoverageTotals(stories.total, len(events), len(self._count_outlets(stories)))
 
     def _event_ids(self, stories: Matches, start: datetime, end: datetime) -> set[str]:
-        """An aggregation has a limited number of values, so a period with more events is split."""
+        """Return the ids of all events that these stories have between two times.
+
+        An aggregation returns a limited number of values, so a period with more events is split.
+        """
         part = Between(start, end, zone=self.period.start.tzinfo)
         buckets = stories.top_values(self.index, "cluster", MAX_BUCKETS, part)
         if len(buckets) < MAX_BUCKETS or end - start < timedelta(seconds=1):
@@ -172,7 +175,7 @@ class SectionBuilder:
         return self._event_ids(stories, start, middle) | self._event_ids(stories, middle, end)
 
     def _count_outlets(self, stories: Matches) -> Counter[str]:
-        """By name, because an outlet may have several sites."""
+        """Count the stories of each outlet. They are counted by its name, because an outlet may have several sites."""
         counts: Counter[str] = Counter()
         for bucket in stories.top_values(self.index, "site", MAX_BUCKETS):
             counts[self.outlet(bucket.value)] += bucket.stories
@@ -219,7 +222,10 @@ class SectionBuilder:
         return (self._list_story(story, story.id in headlined_ids) for story in newest)
 
     def _read_newest(self, stories: Node, stand_ins: tuple[str, ...]) -> Iterator[Story]:
-        """The newest MAX_LISTED_STORIES. They are read a page at a time, because their texts are large."""
+        """Yield the newest matching stories, up to MAX_LISTED_STORIES.
+
+        They are read a page at a time, because their texts are large.
+        """
         search = Search(stories, "newest", STORIES_PER_PAGE, stand_ins=stand_ins)
         for _ in range(MAX_LISTED_STORIES // STORIES_PER_PAGE):
             page = self.index.search(search)
@@ -260,7 +266,7 @@ class SectionBuilder:
         )
 
     def _statements(self, hits: Sequence[Hit]) -> Iterator[ReportStatement]:
-        """The newest statement of each event under each heading."""
+        """Yield the newest statement of each event under each label heading."""
         seen = set()
         for story in (hit.story for hit in hits):
             label = show_label(story)

@@ -14,7 +14,7 @@ Rows = Iterator[tuple[Cell, ...]]
 
 
 def report_workbook(report: CoverageReport) -> bytes:
-    """An XLSX file with a sheet for each part of the report. Times are in the report's zone."""
+    """Build an XLSX file with a sheet for each part of the report. Times are in the report's zone."""
     sheets = {
         "Summary": _summary(report),
         f"By {report.unit}": _timeline(report, "timeline", report.unit),
