@@ -74,7 +74,7 @@ class StoryFeed:
         return max(self.changes or times, default=EPOCH)
 
     def authors(self, story: StorySummary) -> list[str]:
-        """The story's authors, followed by its outlet."""
+        """Return the story's authors, followed by its outlet."""
         return [*story.authors, self.outlets.get(story.site, story.site)]
 
     def paragraphs(self, story: StorySummary) -> list[str]:
@@ -93,7 +93,7 @@ class StoryFeed:
 def get_search_feed(
     form: FeedFormat, params: Annotated[SearchParams, Query()], context: CurrentContext, request: Request
 ) -> Response:
-    """The newest stories of a search, whatever `sort` says. Stories are not grouped by event."""
+    """Serve a feed of the newest stories of a search, whatever `sort` says. Stories are not grouped by event."""
     newest_first = params.model_copy(update={"sort": "newest"})
     result = run_search(
         newest_first, context.without_guesses, limit=STORIES_PER_FEED, highlighted=False, is_by_event=False
@@ -104,7 +104,7 @@ def get_search_feed(
 
 @router.get("/celebrities/{slug}.{form}", response_class=Response, responses=_RESPONSES, summary="A celebrity's feed")
 def get_celebrity_feed(slug: Slug, form: FeedFormat, context: CurrentContext, request: Request) -> Response:
-    """The newest stories that name a celebrity, without duplicates."""
+    """Serve a feed of the newest stories that name a celebrity, without duplicates."""
     person = context.person(slug)
     result = _find_newest(context, context.person_query(person))
     return _feed_response(person.name, f"/celebrities/{person.id}", result, form, request, context)
@@ -112,19 +112,22 @@ def get_celebrity_feed(slug: Slug, form: FeedFormat, context: CurrentContext, re
 
 @router.get("/threads/{key}.{form}", response_class=Response, responses=_RESPONSES, summary="A thread's feed")
 def get_thread_feed(key: ThreadId, form: FeedFormat, context: CurrentContext, request: Request) -> Response:
-    """The newest stories of a running story, without duplicates. It follows the thread if that merges into another."""
+    """Serve a feed of the newest stories of a thread, without duplicates.
+
+    The feed follows the thread if that merges into another.
+    """
     thread = load_thread(context, key)
     result = _find_newest(context, Exact("thread", thread.id))
     return _feed_response(thread.credited_title, f"/threads/{thread.id}", result, form, request, context)
 
 
 def last_modified(story: StorySummary) -> datetime:
-    """When a story was updated, otherwise published, otherwise first seen."""
+    """Return when a story was updated, or else when it was published, or else when it was first seen."""
     return story.updated or story.published or story.first_seen
 
 
 def render_feed(feed: StoryFeed, form: FeedFormat) -> str:
-    """The feed as XML or JSON text."""
+    """Render the feed as Atom, RSS or JSON text."""
     if form == "json":
         return json.dumps(_json_feed(feed), ensure_ascii=False)
     generator_class = Atom1Feed if form == "atom" else Rss201rev2Feed
@@ -178,7 +181,7 @@ def _json_item(feed: StoryFeed, story: StorySummary) -> dict[str, Any]:
 
 
 def _entry_title(story: StorySummary) -> str:
-    """The headline, after a warning such as "[Retracted]" if the outlet has withdrawn the story."""
+    """Return the headline, with a warning such as "[Retracted]" in front if the outlet has withdrawn the story."""
     if story.withdrawal:
         return f"[{story.withdrawal.capitalize()}] {story.title.text}"
     return story.title.text

@@ -82,7 +82,10 @@ class TimingMiddleware:
 
 
 def _route_pattern(scope: Scope) -> str:
-    """The full pattern. For the routes of an included router, the one in the scope lacks the prefix."""
+    """Return the full path pattern of the route that matched a request.
+
+    For the routes of an included router, the pattern in the scope lacks the prefix, so that is added.
+    """
     pattern: str = getattr(scope.get("route"), "path", UNMATCHED_ROUTE)
     if pattern != UNMATCHED_ROUTE and scope["path"].startswith(API) and not pattern.startswith(API):
         return API + pattern

@@ -105,7 +105,10 @@ class ResultCache:
         return use.cache is self and use.version == self._version and self._clock() < use.expires_s
 
     def get_or_set[T](self, key: Hashable, ttl_s: float, compute: Callable[[], T], *, allow_stale: bool = False) -> T:
-        """The cached value, or a newly computed one. allow_stale: keep it for `ttl_s` even if the index changes."""
+        """Return the cached value for a key, or else compute it, cache it and return it.
+
+        allow_stale: keep the value for `ttl_s` even if the index changes.
+        """
         use = self.current_use()
         if key in use.own_values:
             return cast(T, use.own_values[key])

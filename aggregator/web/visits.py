@@ -21,7 +21,10 @@ class Visit:
 
 
 def read_visit(request: Request, now: datetime) -> Visit:
-    """A missing or invalid cookie counts as a first visit."""
+    """Read the time of the reader's previous visit from the request's cookie.
+
+    A missing or invalid cookie counts as a first visit.
+    """
     match = _TIMES.fullmatch(request.cookies.get(COOKIE, ""))
     if match is None:
         return Visit(None, now)

@@ -31,13 +31,16 @@ EXAMPLES: dict[str, Any] = json.loads(FILE.read_text(encoding="utf-8"))
 
 
 def documented(example: str, *errors: int, also: int = 200) -> dict[int | str, dict[str, Any]]:
-    """example: a key of EXAMPLES. errors: statuses besides the usual ones. also: a second status for success."""
+    """Build an endpoint's OpenAPI `responses`, with an example of success and the possible errors.
+
+    example: a key of EXAMPLES. errors: statuses besides the usual ones. also: a second status for success.
+    """
     success = {"content": {"application/json": {"example": EXAMPLES[example]}}}
     return {200: success, also: success, **error_responses(*errors)}
 
 
 def error_responses(*errors: int) -> dict[int | str, dict[str, Any]]:
-    """The errors that any endpoint can return, and these."""
+    """Build the OpenAPI descriptions of the errors that any endpoint can return, and of these further statuses."""
     content = {"application/problem+json": {"schema": _PROBLEM_SCHEMA}}
     statuses = sorted({400, 422, 429, 503, *errors})
     problems: dict[int | str, dict[str, Any]] = {

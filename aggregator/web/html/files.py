@@ -22,31 +22,31 @@ IMMUTABLE = {"Cache-Control": "public, max-age=31536000, immutable"}  # pages ad
 
 @router.get("/style.css")
 def style() -> Response:
-    """The style sheet of all pages."""
+    """Serve the style sheet of all pages."""
     return Response(STYLE, media_type="text/css", headers=IMMUTABLE)
 
 
 @router.get("/suggest.js")
 def script() -> Response:
-    """The script for suggestions under the search box."""
+    """Serve the script for suggestions under the search box."""
     return Response(SUGGEST_SCRIPT, media_type="text/javascript", headers=IMMUTABLE)
 
 
 @router.get("/keys.js")
 def keys() -> Response:
-    """The script for keyboard shortcuts, menus, stars and the reader's time zone."""
+    """Serve the script for keyboard shortcuts, menus, stars and the reader's time zone."""
     return Response(KEYS_SCRIPT, media_type="text/javascript", headers=IMMUTABLE)
 
 
 @router.get("/icon.svg")
 def icon() -> Response:
-    """The favicon."""
+    """Serve the favicon."""
     return Response(ICON, media_type="image/svg+xml", headers=IMMUTABLE)
 
 
 @router.get("/robots.txt")
 def robots() -> PlainTextResponse:
-    """Keeps crawlers out of the endless URL spaces: searches and the API."""
+    """Serve robots.txt, which keeps crawlers out of the endless URL spaces: searches and the API."""
     return PlainTextResponse(ROBOTS)
 
 

@@ -19,9 +19,10 @@ MAX_CACHED = 1024  # of each kind
 
 @lru_cache(MAX_CACHED)
 def link_attributes(url: str, story_id: str, event_id: str | None, is_withdrawn: bool = False) -> Markup:
-    """The attributes of a headline's link. It opens the article, or our page of the story if that was withdrawn.
+    """Build the HTML attributes of a headline's link.
 
-    event_id: what static/keys.js marks as read.
+    The link opens the article, or our page of the story if that was withdrawn.
+    event_id: the event that static/keys.js marks as read.
     """
     target = safe_url(url)
     if is_withdrawn or target == "#":
@@ -31,12 +32,18 @@ def link_attributes(url: str, story_id: str, event_id: str | None, is_withdrawn:
 
 
 def time_element(when: datetime, clock: Clock, form: str = times.EXACT) -> Markup:
-    """A time in the site's zone, which static/times.js rewrites in the reader's. form: see `times.format_time`."""
+    """Build a <time> element in the site's time zone, which static/times.js rewrites in the reader's.
+
+    form: see `times.format_time`.
+    """
     return _build_time_element(when.isoformat(timespec="seconds"), clock.zone, form)
 
 
 def day_or_time(when: datetime | None, clock: Clock, is_day: bool = False) -> str:
-    """The time of a story in its `times.relative_form`. is_day: only its day is known."""
+    """Render the time of a story as a <time> element in its `times.relative_form`, or as "no date".
+
+    is_day: only the day is known, so only that is shown.
+    """
     if when is None:
         return "no date"
     if is_day:

@@ -17,7 +17,7 @@ router = APIRouter(include_in_schema=False, default_response_class=HTMLResponse)
 
 @router.get("/threads/{key}")
 def thread_page(key: ThreadId, context: CurrentContext, reader: CurrentReader, session: OptionalSession) -> Response:
-    """The turning points of a running story, newest first. An editor can take events out of it."""
+    """Show the turning points of a thread, newest first. On this page, an editor can take events out of it."""
     thread = threads.load_thread(context, key)
     if thread.id != key:
         return RedirectResponse(f"/threads/{thread.id}")

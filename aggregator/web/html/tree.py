@@ -30,7 +30,10 @@ class _TreeNode:
 
 
 def credit_tree(coverage: Coverage) -> tuple[OutletBranch, ...]:
-    """The outlets that others credit or copy. An outlet appears only once under each parent."""
+    """Build the trees of an event's outlets, in which each is under the outlet that it credits or copies.
+
+    The roots are the outlets that others credit or copy. An outlet appears only once under each parent.
+    """
     parents, nodes = _find_parents(coverage), _nodes_by_id(coverage)
     children: dict[str, list[_TreeNode]] = defaultdict(list)
     for id, parent in parents.items():
@@ -51,9 +54,9 @@ def credit_tree(coverage: Coverage) -> tuple[OutletBranch, ...]:
 
 
 def _find_parents(coverage: Coverage) -> dict[str, str]:
-    """The parent node of each story: its original if it is a duplicate, otherwise the first outlet that it credits.
+    """Map each story to its parent node: its original if it is a duplicate, or else the first outlet it credits.
 
-    The story that had the news first has no parent. Of two stories that credit each other, only one has.
+    The story that had the news first has no parent. Of two stories that credit each other, only one has a parent.
     """
     outlet_of = {entry.story: entry.outlet for entry in coverage.timeline}
     first_story_of = {outlet: story for story, outlet in reversed(outlet_of.items())}

@@ -59,14 +59,17 @@ class DigestDraft:
 
 
 def load_draft(context: AppContext, day: date) -> Edition:
-    """The digest of a day from the current index, with the editor's changes."""
+    """Return the digest of a day as composed from the current index, with the editor's changes."""
     composer = digest_service(context).composer
     digest = context.cache.get_or_set(("draft", day), DIGEST_TTL_S, lambda: composer.compose(day))
     return composer.add_edits_and_updates(digest).edition
 
 
 def fingerprint(edition: Edition) -> str:
-    """Of the stories and notes, but not of counts, which change with every crawl."""
+    """Return a hash of a digest's stories and notes.
+
+    Counts are left out, because they change with every crawl.
+    """
     items = [(event.lead.id, event.editor_note) for event in edition.events]
     items += [(brief.id, brief.editor_note) for brief in edition.also]
     items += [(brief.id, "") for brief in edition.since_midnight]
@@ -74,7 +77,7 @@ def fingerprint(edition: Edition) -> str:
 
 
 def edits_version(edits: DigestEdits) -> str:
-    """Changes with every edit, but not with the news."""
+    """Return a hash of the editor's changes to a digest, which changes with every edit but not with the news."""
     return blake2b(ascii(edits.without_pinned_drops()).encode(), digest_size=8).hexdigest()
 
 
@@ -131,7 +134,10 @@ def _items(context: AppContext, edition: Edition) -> list[DraftItem]:
 
 
 def _headlines(context: AppContext, event: str, lead: StoryLink) -> tuple[StoryLink, ...]:
-    """The lead, then the other stories with the latest first. Each outlet's headline is listed once."""
+    """Return the headlines that an editor can choose for an event: the lead, then the others, latest first.
+
+    Each outlet's headline is listed once.
+    """
     links = {(lead.title, lead.outlet): lead}
     for story in reversed(event_stories(context.index, event)):
         link = StoryLink(story.id, display_title(story), story.url, outlet_name(story))

@@ -23,20 +23,23 @@ STYLE_VERSION = blake2b(f"{STYLE}{SCRIPT}".encode(), digest_size=6).hexdigest()
 
 @router.get("/manage.css")
 def style() -> Response:
-    """The style sheet that these pages, and all pages of a signed-in user, load after the general one."""
+    """Serve the style sheet that the management pages, and all pages of a signed-in user, load after the main one."""
     return Response(STYLE, media_type="text/css", headers=IMMUTABLE)
 
 
 @router.get("/manage.js")
 def script() -> Response:
-    """The script that keeps the editor's place in the draft."""
+    """Serve the script that keeps the editor's place in the draft."""
     return Response(SCRIPT, media_type="text/javascript", headers=IMMUTABLE)
 
 
 def render_private_page(
     template: str, context: AppContext, session: Session | None, status: int = 200, **values: object
 ) -> Response:
-    """template: in the folder "manage". Each can show a `notice` and a list of `errors`."""
+    """Render a management page as a response that no cache may store.
+
+    template: a template in the folder "manage". Each can show a `notice` and a list of `errors`.
+    """
     defaults = {
         "session": session,
         "is_locked_out": context.config.web_private and session is None,

@@ -46,7 +46,10 @@ def count_messages(context: AppContext, key: ApiKey, kind: MessageKind, count: i
 
 
 def with_unconfirmed(context: AppContext, watch: Watch, stored: Watch | None) -> Watch:
-    """The watch, marking the new and the waiting addresses that have not confirmed. Raises BadInput."""
+    """Return the watch with `unconfirmed` set to its new and waiting addresses that have not confirmed.
+
+    Raises BadInput.
+    """
     accepted = set(stored.channels) - set(stored.unconfirmed) if stored else set()
     others = [channel for channel in watch.parsed_channels if channel.text not in accepted]
     waiting = [channel for channel in others if get_answer(context.index, context.config, channel) != "confirmed"]

@@ -27,7 +27,7 @@ class RecipientStatus:
 
 
 def is_configured(context: AppContext, channel: Channel) -> bool:
-    """Whether a mail address is in DIGEST_TO."""
+    """Return whether a mail address is in DIGEST_TO."""
     return any(channel.is_same_mailbox(other) for other in digest_channels(context.config))
 
 

@@ -43,7 +43,10 @@ LinkedSubscription = Annotated[MailSubscription, Depends(_load_subscription)]
 
 @router.get("/unsubscribe/{key}/{secret}")
 def subscription_page(subscription: LinkedSubscription, context: CurrentContext) -> Response:
-    """Changes nothing, because mail scanners open every link."""
+    """Show the page on which a recipient can unsubscribe.
+
+    Opening it changes nothing, because mail scanners open every link.
+    """
     return _render_subscription(context, subscription)
 
 
@@ -64,7 +67,10 @@ def change_subscription(subscription: LinkedSubscription, context: CurrentContex
 
 @router.get("/confirm/{key}/{secret}")
 def consent_page(consent: LinkedConsent, context: CurrentContext) -> Response:
-    """Changes nothing, because mail scanners open every link."""
+    """Show the page on which a recipient can confirm that they want our mail.
+
+    Opening it changes nothing, because mail scanners open every link.
+    """
     return render_private_page("confirm", context, None, consent=consent)
 
 
@@ -85,7 +91,10 @@ def _confirm(context: AppContext, address: str) -> MailConsent:
 
 
 def _render_subscription(context: AppContext, subscription: MailSubscription) -> Response:
-    """A former recipient doesn't learn what the watch is called now."""
+    """Render the unsubscribe page for a subscription.
+
+    A former recipient doesn't learn what the watch is called now.
+    """
     name, channel = subscription.series, parse_channel(f"mail:{subscription.address}")
     is_recipient = _is_operators_recipient(context, subscription.series, channel)
     for watch in list_watches(context.index):

@@ -30,7 +30,7 @@ class MergedForm:
 
 
 def write_original(form: WatchForm) -> str:
-    """For the hidden field "original", with which a form remembers what it was opened with."""
+    """Serialise a form as JSON for its hidden field "original", which remembers the values it was opened with."""
     return json.dumps(to_dict(form))
 
 
@@ -43,7 +43,10 @@ def read_original(submitted: SubmittedForm) -> WatchForm | None:
 
 
 def merge_forms(typed: WatchForm, original: WatchForm, current: WatchForm) -> MergedForm:
-    """original: the watch when the form was opened. current: the watch now."""
+    """Merge what the user typed with what others have saved meanwhile, and list the conflicts.
+
+    original: the watch when the form was opened. current: the watch now.
+    """
     removed = set(original.kept) - set(typed.kept)
     merged = replace(typed, kept=tuple(id for id in current.kept if id not in removed))
     conflicts = []
@@ -60,7 +63,7 @@ def merge_forms(typed: WatchForm, original: WatchForm, current: WatchForm) -> Me
 
 
 def describe_changes(gazetteer: Gazetteer, before: Watch, after: Watch) -> str:
-    """For the log of changes. Empty if nothing has changed."""
+    """Describe how a watch was changed, for the log of changes. The result is empty if nothing has changed."""
     old, new = (WatchForm.from_watch(watch).with_names(gazetteer) for watch in (before, after))
     changes = [
         f"set the {part} to “{_describe(new, names)}”"

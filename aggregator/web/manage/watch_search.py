@@ -24,9 +24,9 @@ _OCCUPATION = re.compile(r" \([^()]*\)$")
 
 
 def join_query(gazetteer: Gazetteer, people: str, search: str, with_mentions: bool, index: Index | None = None) -> str:
-    """A query for the stories about any of the people that also match the search. Raises BadInput.
+    """Build the query for the stories about any of the people that also match the search. Raises BadInput.
 
-    index: an unlisted name of one word is accepted if its stories print it.
+    index: with it, an unlisted name of one word is accepted if stories print it.
     """
     field = "celebrity" if with_mentions else "about"
     values = dict.fromkeys(_to_value(gazetteer, name, index) for name in split_names(gazetteer, people))
@@ -35,7 +35,10 @@ def join_query(gazetteer: Gazetteer, people: str, search: str, with_mentions: bo
 
 
 def split_query(gazetteer: Gazetteer, query: str) -> tuple[str, str, bool]:
-    """The arguments with which `join_query` gives the same meaning. Any other query is all search."""
+    """Split a query into the people, search and with_mentions from which `join_query` gives the same meaning.
+
+    A query that can't be split is returned whole as the search.
+    """
     unsplit = ("", query, False)
     match = _PEOPLE_ONLY.fullmatch(query) or _PEOPLE_AND_SEARCH.fullmatch(query)
     terms = re.findall(_TERM, match["people"]) if match else []
@@ -58,13 +61,13 @@ def split_query(gazetteer: Gazetteer, query: str) -> tuple[str, str, bool]:
 
 
 def is_list_of_names(gazetteer: Gazetteer, text: str) -> bool:
-    """Whether a text is nothing but several known names with commas."""
+    """Return whether a text is nothing but several known names separated by commas."""
     names = list(split_names(gazetteer, text))
     return "," in text and len(names) > 1 and all(_find_people(gazetteer, name) for name in names)
 
 
 def _is_balanced(search: str) -> bool:
-    """Whether no bracket closes before it opens, as one does in the inside of "(a) OR (b)"."""
+    """Return whether no bracket closes before it opens, as one does in the inside of "(a) OR (b)"."""
     return min(accumulate({"(": 1, ")": -1}.get(char, 0) for char in search), default=0) >= 0
 
 
@@ -82,12 +85,15 @@ def split_names(gazetteer: Gazetteer, text: str) -> Iterator[str]:
 
 
 def _is_one_name(gazetteer: Gazetteer, first: str, second: str) -> bool:
-    """Such as "Odessa Quill, Jr."."""
+    """Return whether two parts around a comma are one person's name, such as "Odessa Quill, Jr.", and not two."""
     return bool(gazetteer.find(f"{first}, {second}")) and not (gazetteer.find(first) and gazetteer.find(second))
 
 
 def _to_value(gazetteer: Gazetteer, name: str, index: Index | None) -> str:
-    """The id, or an unknown name in quotes, which is watched as a phrase. Raises BadInput."""
+    """Return the query value for a name: the person's id, or an unknown name in quotes, to be watched as a phrase.
+
+    Raises BadInput if the name is ambiguous or is not accepted.
+    """
     if parse_reference(name) is not None:
         raise BadInput(f"“{name[:80]}” is not a person; write it into the field for a search")
     found = _find_people(gazetteer, name)
@@ -106,7 +112,10 @@ def _to_value(gazetteer: Gazetteer, name: str, index: Index | None) -> str:
 
 
 def _find_people(gazetteer: Gazetteer, name: str) -> list[Person]:
-    """A person's own name counts before another's alias. "NAME (actor)" chooses among namesakes."""
+    """Return the people whom a name may mean, preferring a person's own name to another's alias.
+
+    "NAME (actor)" chooses among namesakes.
+    """
     plain_name = _OCCUPATION.sub("", name)
     if chosen := [person for person in gazetteer.lookup(plain_name) if key(_with_occupation(person)) == key(name)]:
         return chosen

@@ -48,7 +48,10 @@ def load_request_session(context: AppContext) -> sessions.Session | None:
 
 
 def current_session(context: AppContext) -> sessions.Session | None:
-    """Only for what a page shows: a route that needs a session depends on `RequireSession`."""
+    """Return the session of the current request, or None if it has none or the index is unavailable.
+
+    Use this only for what a page shows. A route that needs a session depends on `RequireSession`.
+    """
     try:
         return load_request_session(context)
     except IndexUnavailable:  # the page may still come from the cache

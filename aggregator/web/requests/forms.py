@@ -46,9 +46,9 @@ OptionalSession = Annotated[Session | None, Depends(_load_session)]
 
 
 def require_own_form(session: OptionalSession, form: Form) -> None:
-    """A dependency that raises HTTPException 403 unless a form was shown to the one who sends it.
+    """Raise HTTPException 403 unless the submitted form was shown to the one who sends it.
 
-    A form of a session has that session's token, and a visitor's form has none.
+    This is a FastAPI dependency. A form of a session has that session's CSRF token, and a visitor's form has none.
     """
     if session is None and form[CSRF_FIELD]:
         raise HTTPException(403, _NOT_SIGNED_IN)

@@ -57,6 +57,6 @@ def _is_private(client: str) -> bool:
 
 
 def public_url(request: Request, config: Config, path: str) -> str:
-    """The absolute URL of a path: under WEB_ADDRESS if that is set, otherwise on the host of the request."""
+    """Return the absolute URL of a path: under WEB_ADDRESS if that is set, or else on the host of the request."""
     base = config.web_address.rstrip("/") or str(request.base_url).rstrip("/")
     return f"{base}{path}"

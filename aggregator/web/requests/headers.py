@@ -92,7 +92,10 @@ class _BufferedResponse:
 
 
 def _cache_control(request: Headers) -> str:
-    """Shared caches must not store a response to a request with an API key or a cookie."""
+    """Return the Cache-Control value for the response to a request with these headers.
+
+    Shared caches must not store a response to a request with an API key or a cookie.
+    """
     if "authorization" in request:
         return "no-store"
     return "private, no-cache" if "cookie" in request else f"public, max-age={MAX_AGE_S}"

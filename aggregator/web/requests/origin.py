@@ -8,10 +8,11 @@ from aggregator.web.requests.dependencies import CurrentContext
 
 
 def require_same_origin(request: Request, context: CurrentContext) -> None:
-    """A dependency that raises HTTPException 403 if a browser sent the request from another origin.
+    """Raise HTTPException 403 if a browser sent the request from another origin.
 
-    Browsers send Sec-Fetch-Site only to https and localhost. Elsewhere Origin decides, and it may be that of
-    WEB_ADDRESS, because a proxy may replace the Host header. A request with neither header is not from a browser.
+    This is a FastAPI dependency. Browsers send Sec-Fetch-Site only to https and localhost. Elsewhere Origin
+    decides, and it may be that of WEB_ADDRESS, because a proxy may replace the Host header. A request with neither
+    header is not from a browser.
     """
     if "sec-fetch-site" in request.headers:
         is_same_origin = request.headers["sec-fetch-site"] in ("same-origin", "none")
@@ -25,5 +26,5 @@ def require_same_origin(request: Request, context: CurrentContext) -> None:
 
 
 def is_https(request: Request) -> bool:
-    """Whether the browser that sent a form uses https, even if a proxy doesn't say so."""
+    """Return whether the browser that sent a form uses https, even if a proxy doesn't say so."""
     return request.url.scheme == "https" or request.headers.get("origin", "").startswith("https://")

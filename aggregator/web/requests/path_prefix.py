@@ -51,7 +51,10 @@ class PathPrefixMiddleware:
         return f"{path}/".startswith(f"{self._prefix}/")
 
     def _add_prefix(self, url: str) -> str:
-        """All redirects are local. The router adds a host, which behind a proxy is not the public one."""
+        """Return a redirect's URL without scheme and host, and with the path prefix if it lacks it.
+
+        All redirects are local. The router adds a host, which behind a proxy is not the public one.
+        """
         parts = urlsplit(url)._replace(scheme="", netloc="")
         if self._has_prefix(parts.path):
             return urlunsplit(parts)

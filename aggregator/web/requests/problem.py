@@ -20,7 +20,7 @@ class Problem:
     detail: str
 
     def response(self, headers: Mapping[str, str] | None = None) -> Response:
-        """The problem as a JSON response."""
+        """Return the problem as a JSON response."""
         return Response(json.dumps(asdict(self)), self.status, dict(headers or {}), MEDIA_TYPE)
 
 

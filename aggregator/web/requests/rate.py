@@ -71,7 +71,7 @@ class RateLimitMiddleware:
 
 
 def client_key(scope: Scope) -> str:
-    """The client's IP address or, for IPv6, its network."""
+    """Return the key under which a client is rate-limited: its IP address or, for IPv6, its network."""
     host = (scope.get("client") or ("",))[0]
     try:
         address = ipaddress.ip_address(host)

@@ -40,7 +40,7 @@ SESSIONS = EntryTable[StoredSession].of_json(KIND)
 
 
 def start_session(index: Index, key_token: str, now: datetime) -> str | None:
-    """The value for the cookie of a new session. None if the API key is invalid."""
+    """Start a session for an API key and return the value for its cookie, or None if the key is invalid."""
     key = api_keys.authenticate(index, key_token, now.date())
     if key is None:
         return None

@@ -61,7 +61,10 @@ def _build_query(index: Index, since: datetime) -> Node:
 
 
 def _is_new(arrival: _Arrival, since: datetime, crawls: EventLoader) -> bool:
-    """An old story is new only if a crawl of a known site has found it late, as after an outage."""
+    """Return whether a story counts as having newly arrived since a time.
+
+    An old story is new only if a crawl of a known site has found it late, as after an outage.
+    """
     if arrival.first_seen < since:
         return False
     published = arrival.published

@@ -30,7 +30,7 @@ class TextChange:
 
 
 def text_changes(story: Story, *, with_texts: bool) -> tuple[TextChange, ...]:
-    """The changes of a story, oldest first."""
+    """Return the changes between the successive revisions of a story, oldest first."""
     edits = {edit.number: edit for edit in story.edits}
     versions: list[Revision | Story] = [*story.revisions, story]
     changes = []

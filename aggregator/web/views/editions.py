@@ -44,9 +44,10 @@ class Teaser:
 
 
 def day_teaser(context: AppContext, day: date) -> Teaser:
-    """The first headline of the day's digest.
+    """Return a teaser with the first headline of the day's digest.
 
-    Composing a digest is slow, so the teaser outlasts new stories, but not a change or a withdrawal of its headline.
+    Composing a digest is slow, so the cached teaser outlasts new stories, but not a change or a withdrawal of its
+    headline.
     """
 
     def find() -> tuple[Teaser, str | None]:
@@ -61,7 +62,10 @@ def day_teaser(context: AppContext, day: date) -> Teaser:
 
 
 def full_digest(context: AppContext, day: date) -> Edition:
-    """Raises BadInput for a day before the web existed or far in the future."""
+    """Return the whole digest of a day: the published one, or else one composed from the current index.
+
+    Raises BadInput for a day before the web existed or far in the future.
+    """
     _check_day(day)
     if published := _published_digest(context, day):
         return published
@@ -79,9 +83,10 @@ def load_api_digest(context: AppContext, day: date) -> Edition:
 
 
 def events_digest(context: AppContext, day: date, followed: Collection[str] = ()) -> Edition:
-    """A digest that may lack the stories by celebrity, which take most of the time. Raises BadInput like `full_digest`.
+    """Return a day's digest, possibly without the stories by celebrity, which take most of the time to compose.
 
     followed: the ids of people who get a section of their own.
+    Raises BadInput like `full_digest`.
     """
     _check_day(day)
     follows = frozenset(followed)
@@ -122,7 +127,7 @@ def find_latest_day(context: AppContext) -> date:
 
 
 def days_with_stories(context: AppContext, year: int, month: int) -> tuple[tuple[date, int], ...]:
-    """The days of a month that have a digest, with their number of stories, latest first. Raises BadInput.
+    """Return the days of a month that have a digest, with their number of stories, latest first. Raises BadInput.
 
     Composing every digest would take too long, so only those of days with FEW_STORIES are checked for being empty.
     """

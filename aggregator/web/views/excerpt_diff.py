@@ -84,7 +84,10 @@ def _compare(earlier: str, later: str) -> list[DiffSegment]:
 
 
 def _without_last_change(segments: list[DiffSegment]) -> list[DiffSegment]:
-    """Two texts that were cut differ at their ends, although the outlet may have changed nothing there."""
+    """Drop the changed segments at the end of a diff, after its last unchanged one.
+
+    Two texts that were cut differ at their ends, although the outlet may have changed nothing there.
+    """
     unchanged = [position for position, segment in enumerate(segments) if segment.op == "same"]
     if not unchanged or unchanged[-1] == 0:
         return segments

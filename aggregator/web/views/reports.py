@@ -105,7 +105,10 @@ def _without_private_timeline(context: AppContext, section: PersonCoverage, sear
 
 
 def _find_subjects(values: Sequence[str], context: AppContext) -> list[ReportSubject]:
-    """Raises UnknownPerson, for the first name that is in neither the gazetteer nor a story."""
+    """Resolve the typed names to the subjects of a report.
+
+    Raises UnknownPerson for the first name that is in neither the gazetteer nor a story.
+    """
     subjects: list[ReportSubject] = []
     for name in (name for value in values for name in split_subject_names(value, context.gazetteer, context.index)):
         is_group_id = bool(context.gazetteer.members(name))

@@ -50,12 +50,12 @@ class OverallHealth:
 
 
 def site_activity(context: AppContext) -> tuple[SiteActivity, ...]:
-    """All sites, sorted by name."""
+    """Return the story counts and the status of every site, sorted by name."""
     return context.cache.get_or_set("sites", SITES_TTL_S, lambda: _load_sites(context))
 
 
 def overall_health(context: AppContext) -> OverallHealth:
-    """The state of all sites together."""
+    """Return the health of all sites together: "ok", "stale" or "empty", with the figures behind it."""
     sites = site_activity(context)
     newest = max((site.newest for site in sites if site.newest), default=None)
     stories = sum(site.stories for site in sites)
@@ -67,7 +67,7 @@ def overall_health(context: AppContext) -> OverallHealth:
 
 
 def site_groups(context: AppContext) -> tuple[str, tuple[SiteGroup, ...]]:
-    """The totals and the groups of the sites that are crawled, including those without a story."""
+    """Return a line of totals and the groups of the sites that are crawled, including sites without a story."""
     states = load_site_states(context.index, context.now().now)
     return format_totals(states), tuple(group_sites(states))
 
@@ -90,7 +90,10 @@ def _load_sites(context: AppContext) -> tuple[SiteActivity, ...]:
 
 
 def _describe_site(row: ValueBucket, news: ValueBucket, now: datetime, crawled: str) -> SiteActivity:
-    """row: all stories of the site. news: those that are not history, by which the health check judges it."""
+    """Build a site's activity record, with its story counts and whether it is live or quiet.
+
+    row: all stories of the site. news: those that are not history, by which the health check judges it.
+    """
     _, rest_of_week, last_day = row.over
     status: Status = "live" if silent_for(news, now) is None else "quiet"
     return SiteActivity(row.value, row.stories, row.last, last_day, rest_of_week + last_day, status, crawled)

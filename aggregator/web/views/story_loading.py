@@ -38,7 +38,7 @@ class ResourceNotFound(AggregatorError):
 
 
 def load_story(context: AppContext, key: str) -> StoryDetail:
-    """The story with this id. Raises ResourceNotFound."""
+    """Return the details of the story with this id. Raises ResourceNotFound."""
     return describe_story(context, get_visible_story(context, key))
 
 
@@ -70,7 +70,7 @@ def find_newest(context: AppContext, query: Node, limit: int, after: str | None 
 
 
 def facet_counts(context: AppContext, result: IndexResponse) -> dict[str, tuple[FacetCount, ...]]:
-    """The facets of a search result, with a display name for each value."""
+    """Return the facets of a search result, with a display name for each value."""
     return {
         facet.field: tuple(
             FacetCount(value, display_value(context, facet.field, value), stories) for value, stories in facet.counts
@@ -99,7 +99,7 @@ def link_untagged(context: AppContext, params: SearchParams, result: SearchResul
 
 
 def display_value(context: AppContext, field: str, value: str) -> str:
-    """A filter value as readers see it, such as the name of a person, an outlet or a language."""
+    """Return a filter value as readers see it, such as the name of a person, an outlet or a language."""
     match field:
         case "celebrity" | "about":
             return context.person_name(value)
@@ -117,7 +117,7 @@ def display_value(context: AppContext, field: str, value: str) -> str:
 
 
 def disambiguate_names(context: AppContext, people: Iterable[PersonLike]) -> tuple[tuple[str, str], ...]:
-    """The id and name of each person. People who share a name get their occupation in brackets."""
+    """Return the id and name of each person. People who share a name get their occupation in brackets."""
     people = list(people)
     name_counts = Counter(person.name for person in people)
     labelled = []

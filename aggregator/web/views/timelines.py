@@ -42,7 +42,7 @@ def build_timeline(
     stand_ins: tuple[str, ...] = (),
     typed: Node = EVER,
 ) -> Timeline:
-    """The number of matching stories in each period of the time range. Raises BadInput.
+    """Count the matching stories in each period of the time range. Raises BadInput.
 
     typed: the parsed words of the search, which may name a period too.
     """

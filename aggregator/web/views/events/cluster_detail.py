@@ -79,7 +79,11 @@ class TimelineRow:
 
 
 def load_cluster_detail(context: AppContext, key: str) -> ClusterDetail:
-    """key: the id of the cluster, of one that was merged into it, or of one of its stories. Raises ResourceNotFound."""
+    """Load the full view of a cluster: its stories, their coverage, the quoted evidence and later edits.
+
+    key: the id of the cluster, of one that was merged into it, or of one of its stories.
+    Raises ResourceNotFound.
+    """
     (story,) = context.index.get([key])
     for id in filter(None, (key, story.cluster if story else None)):
         if detail := context.cache.get_or_set(("detail", id), CLUSTER_TTL_S, partial(_build_detail, context, id)):
@@ -93,7 +97,7 @@ def load_outlet_notes(context: AppContext, id: str) -> dict[str, list[Caveat]]:
 
 
 def timeline_rows(detail: ClusterDetail) -> tuple[TimelineRow, ...]:
-    """The timeline in the order of the times that it shows, with each duplicate nested under its original."""
+    """Return the rows of an event's timeline, sorted by the times shown, with each duplicate under its original."""
     stories = {story.id: story for story in detail.stories}
     originals = []
     duplicates: dict[str, list[TimelineRow]] = defaultdict(list)
@@ -106,7 +110,7 @@ def timeline_rows(detail: ClusterDetail) -> tuple[TimelineRow, ...]:
 
 
 def shown_evidence(detail: ClusterDetail) -> list[EvidenceGroup]:
-    """The groups of quotations, without those whose labels readers don't see."""
+    """Return an event's groups of quotations, without the quotations whose labels readers don't see."""
     groups = []
     for group in detail.evidence:
         quotes = [quote for quote in (group.citation, *group.repeats) if quote.shown_heading]
@@ -116,14 +120,17 @@ def shown_evidence(detail: ClusterDetail) -> list[EvidenceGroup]:
 
 
 def list_further_quotes(detail: ClusterDetail) -> list[QuotedEvidence]:
-    """The quotations whose stories are not in the timeline, newest first: it was cut, or their outlet is hidden."""
+    """Return the quotations whose stories are not in the timeline, newest first.
+
+    A story is missing there if the timeline was cut, or if its outlet is hidden.
+    """
     listed = {story.id for story in detail.stories}
     quotes = [quote for group in shown_evidence(detail) for quote in (group.citation, *group.repeats)]
     return sorted((quote for quote in quotes if quote.story not in listed), key=lambda quote: quote.at, reverse=True)
 
 
 def story_summaries(context: AppContext, detail: ClusterDetail) -> dict[str, str]:
-    """The summary of each story that has one and adds something to the event, by story id."""
+    """Return the summary sentence of each story that has one and adds something to the event, by story id."""
     ids = [entry.story for entry in detail.coverage.timeline if entry.role != "repeats" and not entry.copy_of]
     summaries = (choose_summary((), story) for story in context.index.get(ids) if story)
     return {summary.story.id: summary.sentence for summary in summaries if summary}

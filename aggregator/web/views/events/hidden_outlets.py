@@ -101,7 +101,10 @@ class OutletFilter:
         return visible
 
     def filter_thread(self, thread: ThreadSummary) -> ThreadSummary:
-        """A thread that only hidden outlets cover stays as it is, because the reader has asked for its page."""
+        """Return the thread without the headlines of the reader's hidden outlets, using other outlets' instead.
+
+        A thread that only hidden outlets cover stays as it is, because the reader has asked for its page.
+        """
         if not self.hidden:
             return thread
         points = []

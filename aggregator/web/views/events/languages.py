@@ -20,7 +20,7 @@ _LANGUAGE_RANGE = re.compile(r"([a-z]{2,3})(?:-[a-z0-9]{1,8})*(?:;q=([01](?:\.[0
 
 
 def accepted_languages(header: str) -> tuple[str, ...]:
-    """The language codes of an Accept-Language header, without regions, the preferred one first."""
+    """Return the language codes of an Accept-Language header, without regions, the preferred one first."""
     ranges = "".join(header[:MAX_HEADER_CHARS].lower().split()).split(",")
     qualities = [(match[1], float(match[2] or 1)) for match in map(_LANGUAGE_RANGE.fullmatch, ranges) if match]
     qualities.sort(key=lambda pair: -pair[1])
@@ -30,7 +30,7 @@ def accepted_languages(header: str) -> tuple[str, ...]:
 def in_language(
     context: AppContext, events: Sequence[ClusterSummary], languages: Sequence[str]
 ) -> tuple[ClusterSummary, ...]:
-    """The events, each with a headline in the first of the languages that it has a story in."""
+    """Return the events, each with a headline in the first of the languages that it has a story in."""
     by_id = {event.id: event for event in events}
     pending = set(by_id)
     for language in languages:
@@ -45,7 +45,10 @@ def in_language(
 
 
 def _with_headline_in(context: AppContext, event: ClusterSummary, language: str) -> ClusterSummary:
-    """A denial stays, whatever its language."""
+    """Return the event with its best headline in this language, or unchanged if it has none.
+
+    A denial stays, whatever its language.
+    """
 
     def build() -> ClusterSummary:
         stories = [story for story in cluster_stories(context, event.id) if not story.is_withdrawn]

@@ -71,7 +71,10 @@ def load_running_story(thread_id: str | None, event_id: str, outlets: OutletFilt
 
 
 def _may_answer(card: EventCard, story: Story, earlier: Sequence[Story]) -> bool:
-    """Within one running story, a denial probably answers an earlier step. In doubt, the step is shown."""
+    """Return whether a story may deny or turn one of the earlier steps of its running story.
+
+    Within one running story, a denial probably answers an earlier step. In doubt, the step is shown.
+    """
     if not earlier:
         return False
     if has_wording(story.title, "denial") or card.caveats.objections:

@@ -75,7 +75,10 @@ class CelebrityProfile:
 
 
 def build_profile(context: AppContext, person: Person, stories: Matches | None = None) -> CelebrityProfile:
-    """The facts that may be shown about a person, and the number of their stories. stories: from `count_stories`."""
+    """Build a person's profile, with the facts that may be shown about them and the number of their stories.
+
+    stories: the result of `count_stories`.
+    """
     facts = context.person_facts(person.id)
     return CelebrityProfile(
         id=person.id,
@@ -126,9 +129,11 @@ def _find_reports(context: AppContext, person: Person) -> tuple[RecentReport, ..
 def _find_relationship_reports(
     context: AppContext, person: Person, facts: PersonFacts, recent: Node
 ) -> Iterator[RecentReport]:
-    """For each partner, the newest event about the two. For anybody else, the newest that several outlets report.
+    """Yield the recent reports on a person's relationships, such as a wedding or a split.
 
-    Headlines also name wedding guests and friends, so a story about any other person doesn't count.
+    For each known partner, that is the newest event about the two. For news without a known partner, it is the
+    newest event that several outlets report. Headlines also name wedding guests and friends, so a story about any
+    other person doesn't count.
     """
     statuses = {relative.id: relative.status for relative in facts.related if relative.status}
     has_topic = any_of(Exact("happening", happening) for happening in RELATIONSHIP_HAPPENINGS)
@@ -156,12 +161,15 @@ def _find_relationship_reports(
 
 
 def may_be_report(story: Story) -> bool:
-    """Whether we may single out a story's news. Only in English would we notice that it is taken back."""
+    """Return whether a story may be singled out as a report: it is news, not withdrawn, and has an English headline.
+
+    Only in English would we notice that it is taken back.
+    """
     return story.is_news and not story.is_withdrawn and has_english_headline(story)
 
 
 def _find_subjects(context: AppContext, story: Story) -> set[str]:
-    """The ids of the known people whose news a story is, and the names of the others."""
+    """Return the ids of the known people whom a story is about, and the names of the unknown ones."""
     subjects = set(story.subject_ids) - find_introducing_bands(story)
     ids = {context.gazetteer.ids(person)[0] for person in subjects}
     return ids | {name.name for name in story.names if name.role == "about"}

@@ -25,7 +25,11 @@ class ClusterMembership:
 
 
 def add_to_cluster(context: AppContext, story_id: str, cluster: str, key: ApiKey) -> ClusterMembership:
-    """cluster: its id, or that of one of its stories. Raises ResourceNotFound, Conflict."""
+    """Move a story into a cluster at a reviewer's request.
+
+    cluster: the cluster's id, or that of one of its stories.
+    Raises ResourceNotFound or Conflict.
+    """
     story = _load_original(context, story_id)
     if not _cluster_size(context, cluster):
         (member,) = context.index.get([cluster])

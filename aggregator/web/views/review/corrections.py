@@ -50,8 +50,9 @@ def corrector(context: AppContext, key: ApiKey) -> Corrector:
 
 
 def visible_changes(context: AppContext, key: ApiKey, before: str = "", story: str = "") -> list[LoggedChange]:
-    """Newest first. Changes of watches need the permission `watch`, and all others `review`.
+    """Return the logged changes that a key may see, newest first.
 
+    Changes of watches need the permission `watch`, and all others `review`.
     before: only those older than the entry with this id. story: only those of this story.
     """
     (stored,) = context.index.get([story])
@@ -70,7 +71,7 @@ def summarise_changes(context: AppContext, changes: Sequence[LoggedChange]) -> t
 
 
 def people_of_event(stories: Sequence[Story]) -> list[tuple[TaggedPerson, list[Story]]]:
-    """Each known person with the stories that are tagged with them, the most salient first."""
+    """Return each known person with the stories that are tagged with them, the most salient person first."""
     tags: dict[str, list[tuple[TaggedPerson, Story]]] = {}
     for story in stories:
         for person in story.people:
@@ -80,12 +81,12 @@ def people_of_event(stories: Sequence[Story]) -> list[tuple[TaggedPerson, list[S
 
 
 def describe_tag(context: AppContext, person: TaggedPerson | Person) -> str:
-    """Whom a tag means, so that an editor can spot a namesake."""
+    """Describe the person whom a tag means, so that an editor can spot a namesake."""
     return describe_tagged(person, context.gazetteer, context.now().now.date())
 
 
 def similar_events(context: AppContext, story: Story) -> list[Story]:
-    """A story of each other event about the same people, the closest in time first."""
+    """Return one story of each other event about the same people, the closest in time first."""
     if not story.subject_ids:
         return []
     query = all_of(

@@ -68,7 +68,7 @@ class ReviewResult:
 
 
 def find_newcomers(context: AppContext, limit: int) -> tuple[NewcomerSummary, ...]:
-    """The names that await a decision, the most certain first."""
+    """Return the new names that await a reviewer's decision, the most certain first."""
 
     def find() -> tuple[NewcomerSummary, ...]:
         proposals = islice(_load_proposals(context), limit)
@@ -84,7 +84,10 @@ def _load_proposals(context: AppContext) -> Proposals:
 
 @lru_cache(maxsize=1)
 def _get_proposal_cache(index_address: str, period: float) -> dict[str, CachedProposal]:
-    """Unlike the cache of the context, it outlasts writes and decisions."""
+    """Return the dict in which the newcomer proposals of an index are cached for one period.
+
+    Unlike the cache of the context, it outlasts writes and decisions.
+    """
     return {}
 
 
@@ -102,7 +105,10 @@ def record_review(reloader: ContextReloader, review: Review, key: ApiKey, note: 
 def apply_review(
     reloader: ContextReloader, review: Review, key: ApiKey, note: str
 ) -> tuple[JournalEntry, LoggedChange | None]:
-    """Like `record_review`. Returns the entries of the journal and, if the decision is new, of the log."""
+    """Record a reviewer's decision about a newcomer, like `record_review`.
+
+    Return the journal entry, and the log entry if the decision is new or else None.
+    """
     context = reloader.reload()
     with _journal_errors():
         entry, is_new = _write_journal(context, review, key, note)

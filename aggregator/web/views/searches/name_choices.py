@@ -41,7 +41,10 @@ def list_filter_choices(context: AppContext, path: str, parameters: Sequence[tup
 
 
 def list_query_choices(context: AppContext, params: SearchParams) -> list[NameChoice]:
-    """Like `list_filter_choices`, for a word in a field of the query, as in `celebrity:Quill`."""
+    """Return a search link for each person whom an ambiguous word in a query field, as in `celebrity:Quill`, can mean.
+
+    `list_filter_choices` does the same for filters.
+    """
     if ":" not in params.q:
         return []
     for word in list_wanted_names(context, params.q)[:MAX_VALUES]:

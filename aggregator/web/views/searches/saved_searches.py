@@ -55,7 +55,10 @@ def pin_fields(context: AppContext, query: str, result: SearchResult, *, keeps_t
 
 
 def build_watch_query(context: AppContext, params: SearchParams, result: SearchResult) -> str:
-    """The search as a query for a watch. It has the corrections of misspellings, because a watch doesn't guess."""
+    """Convert a search to the query of a watch.
+
+    Misspellings are replaced by their corrections, because a watch doesn't guess.
+    """
     phrase = result.interpretation.phrase
     words = f'"{phrase}"' if " " in phrase else params.q  # one word keeps its synonyms
     if not context.guesses_words:  # `pin_fields` leaves the words of a followed search alone

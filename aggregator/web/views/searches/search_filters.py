@@ -104,7 +104,10 @@ def build_filter_menus(
     *,
     has_mentions: bool,
 ) -> FilterMenus:
-    """outlets: from `count_outlets`; without any, those of the result are offered."""
+    """Build the filter menus above the results of a search, with what is chosen and what else can be.
+
+    outlets: the result of `count_outlets`. If it is empty, the outlets of the search result are offered.
+    """
     counts: dict[str, Sequence[FacetCount]] = {"claim": choices.claims}
     counts |= facet_counts(context, result.counted.response)
     if choices.topics is not None:

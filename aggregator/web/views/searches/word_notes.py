@@ -27,6 +27,9 @@ def build_notes_header(notes: list[str]) -> dict[str, str]:
 
 
 def add_notes_header(request: Request, response: Response, context: CurrentContext) -> None:
-    """A dependency for an endpoint that takes filters and returns a list."""
+    """Add a response header with notes on whom the one-word names in the request's filters were taken for.
+
+    This is a FastAPI dependency for an endpoint that takes filters and returns a list.
+    """
     names = [*request.query_params.getlist(field)[:MAX_VALUES] for field in ("celebrity", "about")]
     response.headers.update(build_notes_header(list_word_notes(context, names)))
