@@ -18,18 +18,21 @@ def _adapter(kind: type[Any]) -> TypeAdapter[Any]:
 
 
 def to_dict(thing: Any) -> dict[str, Any]:
-    """A dataclass as JSON values. Datetimes are in ISO 8601, with "Z" for UTC."""
+    """Convert a dataclass to a dict of JSON values. Datetimes are in ISO 8601, with "Z" for UTC."""
     fields: dict[str, Any] = _adapter(type(thing)).dump_python(thing, mode="json")
     return fields
 
 
 def to_json(thing: Any) -> str:
-    """Like `to_dict`, but serialised, in a quarter of the time. Raises ValueError for a lone surrogate."""
+    """Serialise a dataclass to a JSON string with the same fields as `to_dict`, in a quarter of the time.
+
+    Raises ValueError for a lone surrogate.
+    """
     return _adapter(type(thing)).dump_json(thing).decode()
 
 
 def from_dict[T](kind: type[T], fields: Mapping[str, Any]) -> T:
-    """The inverse of `to_dict`. Unknown fields are ignored.
+    """Build a dataclass from a dict of JSON values, as the inverse of `to_dict`. Unknown fields are ignored.
 
     Raises pydantic.ValidationError, which is a ValueError, if a field is missing or has the wrong type.
     """
@@ -38,13 +41,19 @@ def from_dict[T](kind: type[T], fields: Mapping[str, Any]) -> T:
 
 
 def from_json[T](kind: type[T], objects: Iterable[str | bytes]) -> list[T]:
-    """The inverse of `to_json` for many objects, in a third of the time of `from_dict`. Raises ValueError."""
+    """Build a dataclass from each of many JSON strings, as the inverse of `to_json`.
+
+    This takes a third of the time of `from_dict`. Raises ValueError for an invalid object.
+    """
     read: Callable[[str | bytes], T] = _decoder(kind).decode  # type: ignore[arg-type]  # classes are hashable
     return [*map(read, objects)]
 
 
 def from_stored[T](kind: type[T], fields: Mapping[str, Any]) -> T:
-    """Like `from_dict` in half the time, for fields that `to_dict` wrote. Raises ValueError."""
+    """Build a dataclass from fields that `to_dict` wrote, in half the time that `from_dict` takes.
+
+    Raises ValueError for invalid fields.
+    """
     return convert(fields, kind, strict=False)
 
 
