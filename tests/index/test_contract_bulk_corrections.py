@@ -133,6 +133,13 @@ def test_a_misspelt_person_or_topic_is_refused(corrector, action, value, message
         plan(corrector, action, value)
 
 
+def test_an_undo_forgets_the_decisions_of_all_batches(corrector, index):
+    change = write(corrector, plan(corrector))
+    assert len(find_decided_stories(index, change.id)) > bulk.BATCH_SIZE
+    corrector.undo(change.id)
+    assert not find_decided_stories(index, change.id)
+
+
 def test_an_undo_leaves_other_corrections_in_force(corrector, index):
     corrector.correct("remove-topic", WAX.id, "lawsuit")
     corrector.undo(write(corrector, plan(corrector)).id)
