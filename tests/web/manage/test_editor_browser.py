@@ -1,6 +1,5 @@
 """Finding the editor's page, editing with a colleague, and the status of alerts, in a real browser."""
 
-import re
 from datetime import timedelta
 
 import pytest
@@ -96,7 +95,8 @@ def test_enter_in_the_address_field_sends_no_test(keyboard: KeyboardUser, site: 
     keyboard.sign_in(index, "review")
     keyboard.type("Send a test to", "readers@example.org")
     keyboard.activate(keyboard.page.locator(":focus"))
-    expect(keyboard.page).to_have_url(re.compile("#intro$"))
+    expect(keyboard.page.get_by_text("No test was sent")).to_be_visible()
+    expect(keyboard.page.get_by_label("Send a test to")).to_have_value("readers@example.org")
     expect(keyboard.page.get_by_text("A test was sent")).to_have_count(0)
 
 
