@@ -27,7 +27,10 @@ _PATH = re.compile(r"crawl-data/CC-NEWS/\d{4}/\d\d/[\w.-]+\.warc\.gz", re.ASCII)
 
 
 class MonthProgress(TypedDict):
-    """last_file: it was imported with all earlier files of its month. files: the names of the other imported ones."""
+    """How far an import has come.
+
+    last_file: it was imported with all earlier files of its month. files: the names of the other imported ones.
+    """
 
     last_file: str
     files: list[str]

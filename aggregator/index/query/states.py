@@ -64,7 +64,7 @@ def removal_term(person: str) -> str:
 
 
 def replaced_date_term(published: datetime) -> str:
-    """Return the value of `is` for the stories whose pages give this minute, but which an editor has dated anew."""
+    """Return the value of `is` for the stories whose pages give this minute, but whose date an editor has set."""
     return f"{REPLACED_DATE}{published.astimezone(UTC):%Y%m%d%H%M}"
 
 

@@ -29,7 +29,10 @@ class Session:
 
 
 class StoredSession(TypedDict):
-    """key, key_hash: the name of its API key, and the hash of that key's token. expires: a time in ISO 8601."""
+    """A session as it is stored.
+
+    key, key_hash: the name of its API key, and the hash of that key's token. expires: a time in ISO 8601.
+    """
 
     key: str
     key_hash: str

@@ -14,7 +14,10 @@ from aggregator.web.views.people.person_news import group_events
 
 @dataclass(frozen=True, slots=True)
 class GroupNews:
-    """members: those who may be named. left_out: the number of events that the reader has hidden or muted."""
+    """The news on the page of a group.
+
+    members: those who may be named. left_out: the number of events that the reader has hidden or muted.
+    """
 
     members: Sequence[Person]
     cards: Sequence[EventCard]
