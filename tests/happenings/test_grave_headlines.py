@@ -54,6 +54,8 @@ def test_these_are_not_news_of_the_person(title: str) -> None:
         ("Odalys booked for assault at 2027 festival", True),
         ("Odalys booked for disrupting concert", True),
         ("Odalys booked for concert brawl", True),
+        ("Odalys Booked For Obscene Show", True),
+        ("Odalys booked for illegal concert in Vennesund", True),
     ],
 )
 def test_a_bull_and_a_show_make_no_arrest(title: str, is_arrest: bool) -> None:
