@@ -75,9 +75,9 @@ class DigestComposer:
         edition = update_edition(self.index, edition, self.clock.now)
         return replace(digest, edition=self._with_title(edition))
 
-    def update_stored(self, digest: StoredDigest) -> StoredDigest:
-        """Return a stored digest with the current updates of its items."""
-        edition = self._update(digest.edition)
+    def update_stored(self, digest: StoredDigest, *, keep_withdrawn: bool = False) -> StoredDigest:
+        """Return a stored digest with the current updates of its items. keep_withdrawn: see `update_edition`."""
+        edition = self._update(digest.edition, keep_withdrawn=keep_withdrawn)
         return replace(digest, edition=self._with_title(edition))
 
     def combine(self, digests: Sequence[StoredDigest]) -> Edition:
@@ -105,12 +105,12 @@ class DigestComposer:
             edition = trim_since_midnight(edition, edits)
         return self._update(name_since_midnight(self.index, edition))
 
-    def _update(self, edition: Edition) -> Edition:
+    def _update(self, edition: Edition, *, keep_withdrawn: bool = False) -> Edition:
         """Return an edition that was composed earlier with what has come since. Its days keep their items."""
         if edition.is_complete:
             edition = clip_since_midnight(self.index, edition, self._describe_day(edition.day), self.make_reader())
         edition = note_stories(self.index, edition, self._scope, self.clock.now)
-        return update_edition(self.index, edition, self.clock.now)
+        return update_edition(self.index, edition, self.clock.now, keep_withdrawn=keep_withdrawn)
 
     def _describe_day(self, day: date) -> DayStories:
         """Return the clock and the scope of a day's digest, without its stories."""

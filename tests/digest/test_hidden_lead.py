@@ -13,6 +13,7 @@ from aggregator.digest.editing.corrections import correct_edition
 from aggregator.digest.service import DigestService
 from aggregator.index import Index
 from aggregator.index.takedowns import Takedown
+from aggregator.model import Absence
 from aggregator.operations.corrections.corrector import Corrector
 from aggregator.operations.takedown.forget import take_down
 from aggregator.people import load
@@ -78,3 +79,28 @@ def test_a_takedown_removes_a_new_lead_that_the_stored_digest_does_not_have(corr
     assert late.url in path.read_text(encoding="utf-8")
     take_down(config, index, Takedown(late.canonical_url, False, NOON, "root"))
     assert late.url not in path.read_text(encoding="utf-8")
+
+
+def test_a_link_returns_to_a_file_that_was_written_while_its_story_was_hidden(corrector: Corrector) -> None:
+    digests = DigestService(corrector.index, corrector.config, corrector.now)
+    digests.get_digest(NOON.date())
+    corrector.correct("hide", PORT.id)
+    path = corrector.config.digest_dir / "digest-2026-11-20.atom"
+    stored, _ = digests.load_uncorrected(NOON.date())
+    digests.write_file(path, stored.edition, "atom")
+    assert PORT.url not in path.read_text(encoding="utf-8")
+    corrector.correct("show", PORT.id)
+    assert PORT.url in path.read_text(encoding="utf-8")
+
+
+def test_a_link_returns_to_a_stored_digest_when_its_page_is_back(corrector: Corrector) -> None:
+    def list_linked_ids() -> set[str]:
+        corrector.index.refresh()
+        digests = DigestService(corrector.index, corrector.config, corrector.now)
+        return {link.id for link in digests.get_digest(NOON.date()).edition.events[0].others}
+
+    assert list_linked_ids() == {PORT.id, PIER.id}
+    corrector.index.put([replace(PORT, absences=(Absence(NOON + 5 * HOUR, "http 410"),))])
+    assert list_linked_ids() == {PIER.id}
+    corrector.index.put([replace(PORT, fetched=NOON + 6 * HOUR)])
+    assert list_linked_ids() == {PORT.id, PIER.id}

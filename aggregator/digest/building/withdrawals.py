@@ -25,10 +25,14 @@ def list_cited_ids(edition: Edition) -> Iterator[str]:
 
 
 def without_withdrawn[Item: (DigestEvent, BriefEvent)](item: Item, stories: Mapping[str, Story]) -> Item:
-    """Return an item without its quotations from withdrawn stories and its links to them. Its headlines stay."""
+    """Return an item without its quotations from withdrawn stories and its links to them. Its headlines stay.
+
+    A hidden story is left to `correct_edition`, so that it returns to a file when an editor undoes that.
+    """
 
     def is_gone(id: str) -> bool:
-        return id != lead_of(item).id and id in stories and stories[id].is_withdrawn
+        story = stories.get(id)
+        return id != lead_of(item).id and story is not None and story.is_withdrawn and not story.is_hidden
 
     quote = None if item.quote and is_gone(item.quote.story) else item.quote
     if isinstance(item, BriefEvent):
