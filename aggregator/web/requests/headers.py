@@ -24,7 +24,15 @@ SECRET_FOLDERS = ("/unsubscribe/", "/confirm/", "/feeds/watches/")  # the rest o
 MAX_AGE_S = 30  # crawls add stories every minute
 
 
-def choose_security_headers(path: str) -> dict[str, str]:
+def hide_secret(path: str) -> str:
+    """Return a request's path as it may be logged, which is without the secret of a link."""
+    for folder in SECRET_FOLDERS:
+        if folder in path:
+            return f"{path.partition(folder)[0]}{folder}..."
+    return path
+
+
+def _choose_security_headers(path: str) -> dict[str, str]:
     """Return the security headers for a request's path, which may begin with the prefix of WEB_ADDRESS.
 
     A page with a secret in its path doesn't send that even to this site, whose proxy logs the header Referer.
@@ -44,7 +52,7 @@ class SecurityHeadersMiddleware:
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
                 headers = MutableHeaders(scope=message)
-                for name, value in choose_security_headers(scope["path"]).items():
+                for name, value in _choose_security_headers(scope["path"]).items():
                     headers.setdefault(name, value)
             await send(message)
 

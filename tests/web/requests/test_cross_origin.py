@@ -76,3 +76,11 @@ def test_a_listed_site_may_read_that_it_asks_too_often(sample_index: Index) -> N
 def test_the_api_is_shared_whether_or_not_the_proxy_strips_the_prefix(sample_index: Index, prefix: str) -> None:
     client = make_client(make_app(sample_index, web_origins=(APP,), web_address="https://site.example/news"))
     assert client.get(f"{prefix}{API}/health", headers=FROM_APP).headers[ALLOW] == APP
+
+
+def test_a_listed_site_may_read_a_server_error(
+    shared: TestClient, sample_index: Index, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sample_index, "search", lambda _: 1 / 0)
+    response = shared.get(f"{API}/search", headers=FROM_APP)
+    assert (response.status_code, response.headers[ALLOW]) == (500, APP)
