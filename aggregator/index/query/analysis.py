@@ -162,6 +162,8 @@ def _split(text: str) -> tuple[list[str], list[int]]:
 @lru_cache(maxsize=65_536)
 def normalize_word(token: str) -> str:
     """Remove case, accents and the possessive. Returns "" for a token that is too long."""
+    if token.isascii() and token.isalnum() and len(token) <= MAX_TERM_BYTES:  # most are, and the analyzer is slow
+        return token.lower()
     return "".join(word_analyzer().analyze(prepare_text(token))).translate(_UNESCAPE_JOINERS)
 
 

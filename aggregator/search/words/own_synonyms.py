@@ -8,7 +8,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from aggregator.errors import BadInput
-from aggregator.index.query.analysis import split_words, stems, words
+from aggregator.index.query.analysis import STOP_WORDS, normalize_word, split_words, tokens
 from aggregator.utils.encodings import ADVICE_FOR_OTHER_FILES, decode_text
 from aggregator.utils.files import FileStamp, read_stamp
 
@@ -23,6 +23,7 @@ _COMMENT = re.compile(r"^#|\s#(?:\s|$)")  # its start; a hashtag such as #MeToo 
 _OTHER_SEPARATOR = re.compile(r"\t|(?<!\\);|->")
 _LINE_BREAK = re.compile(r"\r\n?|\n")
 _UNDECODED = re.compile("[\ufffd\0]")
+_STOP_WORDS = frozenset(STOP_WORDS)
 
 Form = tuple[str, ...]  # the words of an expression, without capitals and accents
 
@@ -133,14 +134,16 @@ def _parse_line(line: str, earlier: Mapping[Form, Mapping[Form, str]]) -> dict[F
 def _parse_side(side: str) -> dict[Form, str]:
     expressions = {}
     for written in filter(None, map(str.strip, _COMMA.split(side))):
-        _refuse_other_separators(written)
+        if _OTHER_SEPARATOR.search(written):
+            _refuse_other_separators(written)
         parts = split_words(written)
         text = " ".join(parts)
-        if not stems(text):
+        form = _normalise(text)
+        if _STOP_WORDS.issuperset(form):
             raise BadInput(f"{written[:MAX_QUOTED_CHARS]!r} has no word that can be searched for")
         if len(parts) > MAX_WORDS:
             raise BadInput(f"{written[:MAX_QUOTED_CHARS]!r} has more than {MAX_WORDS} words")
-        expressions[_normalise(text)] = text
+        expressions[form] = text
     if not expressions:
         raise BadInput("one of its sides is empty")
     return expressions
@@ -157,4 +160,4 @@ def _normalise(text: str) -> Form:
 
     The words are not stemmed, so that a line for "wags" leaves "wag" alone.
     """
-    return tuple(term.text for term in words(text))
+    return tuple(filter(None, map(normalize_word, tokens(text))))

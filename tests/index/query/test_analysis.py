@@ -132,3 +132,8 @@ def test_fuzzy_matching_agrees_with_the_edit_distance_for_any_vocabulary(
 ) -> None:
     expected = [word for word in vocabulary if word[0] == pattern[0] and edit_distance(pattern, word) <= edits]
     assert list(fuzzy_matches(pattern, vocabulary, edits)) == expected
+
+
+@pytest.mark.parametrize("token", ["Zora9", "X" * MAX_TERM_BYTES, "X" * (MAX_TERM_BYTES + 1)])
+def test_a_plain_word_is_normalised_as_tantivy_does_it(token: str) -> None:
+    assert [term.text for term in words(token)] == word_analyzer().analyze(token)
