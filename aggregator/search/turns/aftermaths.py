@@ -1,26 +1,24 @@
 """Finds what became of old news, whenever that was reported, by the rules of `overtaking`."""
 
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Sequence
 from datetime import timedelta
-from functools import cache
+from functools import cache, partial
 from typing import NamedTuple
 
-from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import title_mentions
-from aggregator.index.base import Index, Search
+from aggregator.index.base import Index
+from aggregator.index.prefetch import prefetching
 from aggregator.index.query import states
-from aggregator.index.query.nodes import Between, Exact, FixedWords, Node, Not, Words, all_of, any_of
-from aggregator.index.query.parties import match_news
+from aggregator.index.query.nodes import Between, Exact, FixedWords, Node, Not, all_of
 from aggregator.model import Story
-from aggregator.search.event_stories import NOT_WITHDRAWN, find_events, in_order, read_ends, run_searches
+from aggregator.search.event_stories import NOT_WITHDRAWN, find_events, in_order, read_ends
 from aggregator.search.headlines.news import is_filler
 from aggregator.search.headlines.wording import has_wording
 from aggregator.search.sourcing.denials import is_denial
 from aggregator.search.turns.grave_reversals import ends_case, reports_survival
-from aggregator.search.turns.overtaking import EARLIER_STEPS, is_next_step, list_decisive
+from aggregator.search.turns.outcome_searches import OutcomeFinder, match_words
+from aggregator.search.turns.overtaking import is_next_step, list_decisive
 from aggregator.search.turns.same_matter import (
-    OUTCOME_WORDS,
     denies_in_headline,
     has_other_subject,
     is_other_case,
@@ -28,7 +26,6 @@ from aggregator.search.turns.same_matter import (
 from aggregator.search.turns.turns import classify_turn, find_turn
 from aggregator.search.turns.undoing import CASES, takes_back_grave_news, undoes
 
-MAX_CANDIDATES = 15  # of one search
 SAME_OUTCOME = timedelta(days=3)
 
 
@@ -62,21 +59,22 @@ class AftermathReader:
 
     def read(self, shown: Sequence[Story]) -> dict[str, list[Story]]:
         """Return the ends of each story's event and its possible outcomes in any event, oldest first, by its id."""
-        unread = [story for story in shown if story.id not in self._candidates]
+        unread = list({story.id: story for story in shown if story.id not in self._candidates}.values())
         self._add_candidates(unread, match_quotable(self.hidden))
         if self.hidden:
             self._add_candidates(list(filter(_is_grave, unread)), match_quotable(()))
         return {story.id: in_order(self._candidates[story.id]) for story in shown}
 
     def _add_candidates(self, shown: Sequence[Story], quotable: Node) -> None:
-        sizes = find_events(self.index, quotable, {story.event_id for story in shown})
+        count_events = partial(find_events, self.index, quotable, {story.event_id for story in shown})
+        finder = OutcomeFinder(self.index, shown, quotable)
+        with prefetching(self.index, count_events, finder.screen):
+            sizes, screened = count_events(), finder.screen()
         events = read_ends(self.index, quotable, sizes)
         for story in shown:
             self._candidates.setdefault(story.id, []).extend(events.get(story.event_id, ()))
-        searches = [(story, search) for story in shown for search in _list_searches(story, quotable)]
-        results = run_searches(self.index, [search for _, search in searches])
-        for (story, _), stories in zip(searches, results, strict=True):
-            self._candidates[story.id] += stories
+        for story, outcomes in finder.find(screened):
+            self._candidates[story.id] += outcomes
 
 
 def match_quotable(hidden: Collection[str]) -> Node:
@@ -196,55 +194,3 @@ def _is_outcome(later: Story, shown: Story, earlier: Sequence[Story]) -> bool:
     Both "Quill settles fraud lawsuit" and "Quill wins fraud lawsuit" are outcomes of "Quill sued for fraud".
     """
     return classify_turn(later, shown, earlier) is not None or is_next_step(later, shown, earlier)
-
-
-def _list_searches(shown: Story, quotable: Node) -> Iterator[Search]:
-    """Yield a search for each kind of outcome, because many outlets' denials would crowd out one acquittal."""
-
-    def search(*conditions: Node) -> Search:
-        return Search(all_of(quotable, Between(shown.time), *conditions), "oldest", MAX_CANDIDATES)
-
-    people = any_of(Exact("about", id) for id in shown.subject_ids)
-    same_matter = _match_same_matter(shown, people)
-    yield search(same_matter, match_words("denial"))
-    if shown.happenings != ("death",):  # nobody calls off a death
-        yield search(same_matter, match_words("cancellation"))
-    if CASES.intersection(shown.happenings):
-        is_own_case = shown.subject_ids and "split" not in shown.happenings  # its end often lacks the topic
-        settlements = search(people if is_own_case else same_matter, match_words("settlement"))
-        yield settlements
-        yield replace(settlements, sort="newest")
-
-    if "death" in shown.happenings:
-        yield search(any_of((people, same_matter)) if shown.subject_ids else same_matter, match_words("survival"))
-
-    steps = _list_next_steps(shown)
-    if steps and shown.subject_ids:
-        yield search(people, _match_happenings(steps), any_of(map(match_news, steps)))
-
-
-def _list_next_steps(shown: Story) -> list[str]:
-    steps = [kind for kind, earlier in EARLIER_STEPS.items() if set(earlier) & set(shown.happenings)]
-    return [*steps, "death"] if "health" in shown.happenings else steps
-
-
-def _match_same_matter(shown: Story, people: Node) -> Node:
-    """Match the stories of its event and its thread, and those in which its people have a related happening."""
-    parts: list[Node] = [Exact("cluster", shown.event_id)]
-    if shown.thread:
-        parts.append(Exact("thread", shown.thread))
-    if shown.happenings and shown.subject_ids:
-        matters = {HAPPENINGS[kind].matter for kind in shown.happenings} - {""}
-        kinds = [kind for kind in HAPPENINGS if kind in shown.happenings or HAPPENINGS[kind].matter in matters]
-        parts.append(all_of(people, _match_happenings(kinds + _list_next_steps(shown))))
-    return any_of(parts)
-
-
-def _match_happenings(kinds: Sequence[str]) -> Node:
-    return any_of(Exact("happening", kind) for kind in kinds)
-
-
-@cache
-def match_words(section: str) -> Node:
-    """Match the headlines that have the words of this section of outcomes.txt."""
-    return FixedWords(tuple(Words(words, "title") for words in OUTCOME_WORDS[section]), section)

@@ -12,13 +12,14 @@ from aggregator.index.query.nodes import Between, Exact, Node, Words, all_of, an
 from aggregator.model import Story
 from aggregator.people.whose_news import whose_news
 from aggregator.search.event_stories import in_order, run_searches
-from aggregator.search.turns.aftermaths import match_quotable, match_words
+from aggregator.search.turns.aftermaths import match_quotable
 from aggregator.search.turns.grave_reversals import (
     find_survivors,
     has_own_death,
     list_headline_names,
     reports_survival,
 )
+from aggregator.search.turns.outcome_searches import match_words
 from aggregator.search.turns.undoing import confirms_after_all
 
 TURN_PERIOD = timedelta(days=4)  # after a headline, in which its turn is looked for

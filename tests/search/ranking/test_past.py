@@ -8,6 +8,7 @@ from aggregator.search.event_stories import MAX_EVENT_STORIES, find_events, read
 from aggregator.search.headlines.news import is_round_up
 from aggregator.search.ranking.past.headlines import find_main_headlines
 from aggregator.search.ranking.past.milestones import read_milestones
+from aggregator.search.turns import outcome_searches
 from aggregator.search.turns.aftermaths import AftermathReader
 from tests.support.past_year import CHARGE, DIVORCE, DROPPED, HER, HIM, OTHERS, make_event, store, story_id
 
@@ -61,6 +62,22 @@ def test_an_outcome_is_found_behind_many_stories_that_have_its_words(index):
     denials = make_event("2025-04-01", f"{HIM} denies the fraud charges in court", 70)
     store(index, [*make_event("2025-03-01", CHARGE), *denials, *make_event("2025-09-01", DROPPED)])
     assert AftermathReader(index).judge(index.get([story_id(CHARGE)]))[story_id(CHARGE)].overtaking.title == DROPPED
+
+
+@pytest.mark.parametrize("max_hits", [1, outcome_searches.MAX_SCREENING_HITS])
+def test_headlines_that_are_read_together_get_the_same_later_stories(index, monkeypatch, max_hits):
+    monkeypatch.setattr(outcome_searches, "MAX_SCREENING_HITS", max_hits)
+    titles = [CHARGE, SUED, DIVORCE, f"{HER} opens a bakery", f"{HIM} announces a tour"]
+    later = [
+        *make_event("2025-09-01", DROPPED),
+        *make_event("2025-09-02", f"{HER} and {HIM} call off their divorce"),
+        *make_event("2025-09-03", f"{HER} denies that she opens a bakery", event=titles[3]),
+        *make_event("2025-09-04", f"{HIM} denies the fraud charges in court"),
+    ]
+    store(index, [*[*make_event("2025-03-01", title) for title in titles], *later])
+    shown = index.get([story_id(title) for title in titles])
+    one_by_one = {story.id: AftermathReader(index).read([story])[story.id] for story in shown}
+    assert AftermathReader(index).read(shown) == one_by_one
 
 
 def test_a_denial_of_the_same_day_stands_beneath_the_news(index):
