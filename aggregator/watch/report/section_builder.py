@@ -16,12 +16,13 @@ from aggregator.model import Story
 from aggregator.revisions.marks import story_marks
 from aggregator.search.analytics.timeline import Unit, count_over_time
 from aggregator.search.headlines.news import headline_names
-from aggregator.search.ranking.caveat_reading import read_caveats
+from aggregator.search.ranking.caveat_reading import read_caveats, read_past_caveats
 from aggregator.search.ranking.current import weigh_events
 from aggregator.search.ranking.people import find_person_threads
 from aggregator.search.ranking.variety import vary
 from aggregator.search.sourcing.shown_labels import show_label
 from aggregator.search.stand_ins import Matches, count_matches
+from aggregator.search.turns import AftermathReader
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize
 from aggregator.utils.urls import join_url
@@ -29,7 +30,6 @@ from aggregator.watch.report.chronology import ChronologyBuilder
 from aggregator.watch.report.compared_periods import period_query, previous_period
 from aggregator.watch.report.reprints import Reprint, ReprintFinder
 from aggregator.watch.report.sections import (
-    Chronology,
     CoverageFigures,
     CoverageTotals,
     PersonCoverage,
@@ -90,6 +90,14 @@ class SectionBuilder:
     def _reprints(self) -> ReprintFinder:
         return ReprintFinder(self.index, self.outlet)
 
+    @cached_property
+    def _chronologies(self) -> ChronologyBuilder:
+        return ChronologyBuilder(self.index, self.clock, period_query(self.period), self.outlet)
+
+    @cached_property
+    def _is_long(self) -> bool:
+        return is_long(period_query(self.period), self.clock.now)
+
     def find_stories(self, named: Node, period: ReportPeriod) -> Matches:
         """Count the stories of a period that match a query and the report's condition."""
         return count_matches(self.index, all_of(named, self.query, period_query(period)))
@@ -124,6 +132,15 @@ class SectionBuilder:
             unit: count_over_time(self.index, stories.query, self.clock, unit, between, stories.stand_ins)
             for unit in {self.unit, self.chart_unit}
         }
+        reader = AftermathReader(self.index)  # the timeline, the threads and the events share many headlines
+        chronology = None
+        if self._is_long and not is_short:
+            chronology = self._chronologies.build(reader, all_of(subject.about, self.query), subject.ids)
+        thread_leads = self._find_thread_leads(about, subject.ids)
+        event_leads = self._find_event_leads(headlined, subject.ids)
+        if self._is_long:
+            reader.read([*thread_leads.values(), *event_leads.values()])  # together, they take fewer searches
+        events = self._headlines(reader, event_leads, stories, "cluster")
         return PersonCoverage(
             id=subject.id,
             name=subject.name,
@@ -131,10 +148,8 @@ class SectionBuilder:
             previous_totals=figures.previous_totals,
             share=0.0,
             timeline=counts[self.unit],
-            threads=tuple(self._threads(about, stories, subject.ids)),
-            events=tuple(
-                sorted(self._events(stories, headlined, subject.ids), key=lambda event: event.at, reverse=True)
-            ),
+            threads=tuple(self._headlines(reader, thread_leads, stories, "thread")),
+            events=tuple(sorted(events, key=lambda event: event.at, reverse=True)),
             outlets=tuple(ReportCount(*row) for row in self._count_outlets(stories).most_common(MAX_COUNTS)),
             authors=tuple(ReportCount(sanitize(author.value), author.stories) for author in authors),
             statements=tuple(islice(self._statements(own_statements), MAX_STATEMENTS)),
@@ -144,19 +159,12 @@ class SectionBuilder:
             kind=subject.kind,
             query=subject.text,
             chart=counts[self.chart_unit],
-            chronology=None if is_short else self._build_chronology(subject),
+            chronology=chronology,
             reprints=figures.reprints,
             previous_reprints=figures.previous_reprints,
             outlets_with_reprints=figures.outlets_with_reprints,
             reprint_list=self._list_reprints(stories) if with_stories and figures.reprints else (),
         )
-
-    def _build_chronology(self, subject: SectionSubject) -> Chronology | None:
-        between = period_query(self.period)
-        if not is_long(between, self.clock.now):
-            return None
-        builder = ChronologyBuilder(self.index, self.clock, between, self.outlet)
-        return builder.build(all_of(subject.about, self.query), subject.ids)
 
     def _count(self, stories: Matches, period: ReportPeriod) -> CoverageTotals:
         events = self._event_ids(stories, period.start.astimezone(UTC), period.end.astimezone(UTC))
@@ -181,16 +189,16 @@ class SectionBuilder:
             counts[self.outlet(bucket.value)] += bucket.stories
         return counts
 
-    def _threads(self, about: Node, stories: Matches, ids: Sequence[str]) -> Iterator[ReportHeadline]:
+    def _find_thread_leads(self, about: Node, ids: Sequence[str]) -> dict[str, Story]:
         threads = find_person_threads(self.index, about, ids, MAX_THREADS)
-        return self._headlines({thread.id: thread.story for thread in threads}, stories, "thread")
+        return {thread.id: thread.story for thread in threads}
 
-    def _events(self, stories: Matches, headlined: Node, ids: Sequence[str]) -> Iterator[ReportHeadline]:
+    def _find_event_leads(self, headlined: Node, ids: Sequence[str]) -> dict[str, Story]:
         events = islice(vary(weigh_events(self.index, headlined, ids), by_wording=True), MAX_EVENTS)
-        return self._headlines({event.id: event.stories[0] for event in events}, stories, "cluster")
+        return {event.id: event.stories[0] for event in events}
 
     def _headlines(
-        self, leads: Mapping[str, Story], stories: Matches, field: Literal["thread", "cluster"]
+        self, reader: AftermathReader, leads: Mapping[str, Story], stories: Matches, field: Literal["thread", "cluster"]
     ) -> Iterator[ReportHeadline]:
         """Yield the headline of each thread or event, with its caveats and its number of stories.
 
@@ -198,8 +206,8 @@ class SectionBuilder:
         """
         if not leads:
             return
-        is_past = is_long(period_query(self.period), self.clock.now)
-        caveats = read_caveats(self.index, list(leads.values()), is_past=is_past)
+        shown = list(leads.values())
+        caveats = read_past_caveats(reader, shown) if self._is_long else read_caveats(self.index, shown)
         in_leads = any_of(Exact(field, id) for id in leads)
         counts = {row.value: row.stories for row in stories.top_values(self.index, field, len(leads), in_leads)}
         for id, story in leads.items():
