@@ -195,7 +195,15 @@ def test_a_report_has_no_timeline_of_a_minor(client):
 
 
 @pytest.mark.parametrize(
-    "subject", [{"q": f"about:{CHILD_ID}"}, {"q": CHILD}, {"celebrity": HER_ID, "q": f"about:{CHILD_ID}"}]
+    "subject",
+    [
+        {"q": f"about:{CHILD_ID}"},
+        {"q": CHILD},
+        {"celebrity": HER_ID, "q": f"about:{CHILD_ID}"},
+        {"celebrity": f'"{CHILD}"'},
+        {"q": f'"{CHILD}"'},
+        {"q": f'"{CHILD}" picnic'},
+    ],
 )
 def test_a_query_gives_no_timeline_of_a_minor(client, subject):
     (section,) = get_json(client, "/report", since="2026-01-01", **subject)["people"]
@@ -206,6 +214,13 @@ def test_a_query_gives_no_timeline_of_a_minor(client, subject):
 def test_a_report_on_a_group_does_not_list_a_minor(client, subject):
     (section,) = get_json(client, "/report", since="2026-01-01", **subject)["people"]
     assert section["name"] == HER
+    assert section["chronology"]
+
+
+def test_the_quoted_name_of_a_group_with_a_minor_keeps_its_timeline(client):
+    (section,) = get_json(client, "/report", since="2026-01-01", celebrity=HER_ID, q='ferry OR "Harbour Family"')[
+        "people"
+    ]
     assert section["chronology"]
 
 

@@ -7,6 +7,7 @@ from typing import Annotated
 from pydantic import Field
 
 from aggregator.errors import BadInput
+from aggregator.index.query.nodes import Node, Phrase, wanted_leaves
 from aggregator.index.query.parser import MAX_QUERY_CHARS
 from aggregator.watch.query.parsing import WatchQueryParser, describe_query
 from aggregator.watch.query.scope import people_in_query
@@ -16,6 +17,7 @@ from aggregator.watch.report.sections import PersonCoverage
 from aggregator.watch.report.subjects import (
     QuerySubject,
     ReportSubject,
+    find_named_group,
     find_subjects,
     search_subject,
     split_subject_names,
@@ -53,7 +55,7 @@ def load_report(
     index, parser = context.index, public_parser(context)
     query, period = take_typed_period(params.q.strip(), dates, parser.lookup, clock)
     condition = parser.parse(query).node if query else EVERYTHING
-    searched_ids = list(people_in_query(condition))
+    searched_ids = [*people_in_query(condition), *_find_quoted_ids(context, condition)]
     if query and not people:
         subject = search_subject(query, condition, searched_ids, context.gazetteer)
         people = [_without_private_members(context, subject)]
@@ -100,8 +102,24 @@ def _without_private_timeline(context: AppContext, section: PersonCoverage, sear
 
     searched_ids: the people whom the report's query looks for.
     """
-    ids = [section.id, *searched_ids] if section.has_tag else searched_ids
+    own_ids = [section.id] if section.has_tag else []
+    if section.kind == "title":
+        own_ids = _find_bearer_ids(context, section.name)
+    ids = [*own_ids, *searched_ids]
     return section if all(map(context.is_listed, ids)) else replace(section, chronology=None)
+
+
+def _find_quoted_ids(context: AppContext, query: Node) -> list[str]:
+    """Return the ids of the people whose names a query has in quotation marks."""
+    phrases = (leaf.text for leaf in wanted_leaves(query) if isinstance(leaf, Phrase))
+    return [*_find_bearer_ids(context, phrase) for phrase in phrases]
+
+
+def _find_bearer_ids(context: AppContext, name: str) -> list[str]:
+    """Return the ids of the people who have a name. That of a show or a band is not the name of its members."""
+    if find_named_group(name, context.gazetteer):
+        return []
+    return [person.id for person in context.gazetteer.find(name)]
 
 
 def _find_subjects(values: Sequence[str], context: AppContext) -> list[ReportSubject]:
