@@ -19,7 +19,8 @@ MAX_WORDS = 8  # of an expression
 MAX_OTHERS = 20  # that one expression finds; they take about 55 of the 1,024 clauses that a search server may allow
 MAX_QUOTED_CHARS = 80
 _COMMA = re.compile(r"(?<!\\),")
-_COMMENT = re.compile(r"^#|\s#(?:\s|$)")  # its start; a hashtag such as #MeToo is a word
+# Its start. A hashtag such as #MeToo is a word, and so is the number that ends "Mambo # 5".
+_COMMENT = re.compile(r"^#|\s#(?:\s|$)(?!\d{1,3}\s*(?:,|=>|$))")
 _OTHER_SEPARATOR = re.compile(r"\t|(?<!\\);|->")
 _LINE_BREAK = re.compile(r"\r\n?|\n")
 _UNDECODED = re.compile("[\ufffd\0]")

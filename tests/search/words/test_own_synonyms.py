@@ -24,6 +24,8 @@ def list_finds(synonyms):
         (r"hello\, dolly => musical", {"hello dolly": ["musical"]}),
         ("preggers => pregnant\t# slang; see -> the style guide, page 2", {"preggers": ["pregnant"]}),
         ("preggers => pregnant #", {"preggers": ["pregnant"]}),
+        ("mambo # 5 => song # 5 readers asked", {"mambo 5": ["song"]}),
+        ("song => mambo # 5", {"song": ["mambo 5"]}),
         ("ferrygate => #ferry scandal", {"ferrygate": ["ferry scandal"]}),
         ("preggers,\tpreggo\t=>\tpregnant;", {"preggers": ["pregnant"], "preggo": ["pregnant"]}),
         (r"tl\;dr => summary", {"tl dr": ["summary"]}),
