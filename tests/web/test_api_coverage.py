@@ -44,7 +44,6 @@ MODELS_WITHOUT_CAVEATS = {
     "TimelineEntry": "The same story is beside it in `stories`, with its caveats.",
     "TextChange": "It is an edit of a story that is in the same response.",
     "ChangeSummary": "It tells an editor which story they have corrected.",
-    "Suggestion": "It completes what is typed, as the search box does, and leads to the event.",
 }
 
 

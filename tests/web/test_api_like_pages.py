@@ -255,10 +255,6 @@ def test_a_picture_is_cached_no_longer_than_its_story(client, headers):
     assert picture.headers["Cache-Control"] == client.get(path, headers=headers).headers["Cache-Control"]
 
 
-def test_a_download_does_not_claim_that_there_are_no_caveats(client):
-    assert "caveats" not in json.loads(client.get("/search.jsonl?q=ferry").text.splitlines()[0])
-
-
 def test_a_digest_has_the_news_of_followed_people_and_names_unknown_ids(news_index):
     client = serve(news_index, digest_events=1)
     follow = [make_named_person(name).id for name in OTHERS[:49]]

@@ -9,8 +9,9 @@ from starlette.testclient import TestClient
 
 from aggregator.index import Index
 from aggregator.web.exports import _to_csv
+from tests.support.denied_rumour import DENIAL_STORY, RUMOUR_STORY
 from tests.support.newsroom import NOON, make_full_story
-from tests.support.web import END_OF_BODY, make_app, make_client
+from tests.support.web import END_OF_BODY, add_event, make_app, make_client
 
 PATH = "/search.{}?q=bakery"
 
@@ -57,3 +58,9 @@ def test_the_last_column_says_that_a_story_was_withdrawn(index: Index) -> None:
     sheet = load_workbook(io.BytesIO(client.get(PATH.format("xlsx")).content)).worksheets[0]
     for rows in (table, sheet.values):
         assert [row[-1] for row in rows] == ["marks", "removed by its outlet"]
+
+
+def test_json_lines_have_the_caveats_of_each_headline(index: Index) -> None:
+    add_event(index, RUMOUR_STORY, DENIAL_STORY)
+    (line,) = make_client(make_app(index)).get("/search.jsonl?q=site:tattle").text.splitlines()
+    assert DENIAL_STORY.id in [quote["story"] for quote in json.loads(line)["caveats"]["quotes"]]

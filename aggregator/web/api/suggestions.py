@@ -8,6 +8,7 @@ from fastapi import APIRouter, Query
 from aggregator.search.suggest import Suggestion
 from aggregator.web.api.responses import documented
 from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.views.headlines import complete_suggestions
 
 router = APIRouter(tags=["suggest"])
 
@@ -29,4 +30,4 @@ def list_suggestions(
 
     `value` is the id of the celebrity or cluster, or else the text to search for.
     """
-    return Suggestions(context.suggester.suggest(q, limit))
+    return Suggestions(complete_suggestions(context, context.suggester.suggest(q, limit)))
