@@ -10,7 +10,7 @@ from aggregator.utils.counts import pluralize
 
 def exit_if_incomplete(gaps: ReplayGaps) -> None:
     """Say what a replay has left undone, and exit with status 3. Do nothing if it is complete."""
-    if not gaps:
+    if not gaps and not gaps.damaged_files:
         return
     problem = "the replay is incomplete"
     if gaps.failed_pages:
@@ -21,4 +21,6 @@ def exit_if_incomplete(gaps: ReplayGaps) -> None:
     if gaps.ungrouped_files:
         files = pluralize(len(gaps.ungrouped_files), "file")
         print_message(f"{problem}: the stories of {files} are not grouped into events; repeat this")
+    for path in gaps.damaged_files:
+        print_message(f"{problem}: pages of {path.name!r} are damaged; restore it from a backup, if you have one")
     raise typer.Exit(exit_status.NEEDS_ATTENTION)

@@ -13,15 +13,17 @@ _KEY = "all"
 
 @dataclass(slots=True)
 class ReplayGaps:
-    """Collects what a replay has left undone. It is true if there is anything.
+    """Collects what a replay has left undone. It is true if there is anything that a repeat could finish.
 
     failed_pages: how many it has put into quarantine, without those that a crawl had put there or the user has dropped.
     skipped_files: another process was holding them. ungrouped_files: their stories are stored, but in no event yet.
+    damaged_files: some of their pages can't be read.
     """
 
     failed_pages: int = 0
     skipped_files: list[Path] = field(default_factory=list)
     ungrouped_files: list[Path] = field(default_factory=list)
+    damaged_files: list[Path] = field(default_factory=list)
 
     def __bool__(self) -> bool:
         return bool(self.failed_pages or self.skipped_files or self.ungrouped_files)

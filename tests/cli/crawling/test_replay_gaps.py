@@ -92,3 +92,19 @@ def test_stories_that_could_not_be_grouped_are_a_gap(run, index):
     with patch.object(Run, "finish_crawl", return_value=False):
         result = run("replay", "--all")
     assert (result.returncode, "not grouped" in result.stderr) == (3, True)
+
+
+def test_a_damaged_page_gives_status_3_but_ends_the_advice_to_replay(run, index):
+    path = archive(GOOD, is_done=True)
+    whole = path.read_bytes()
+    path.write_bytes(whole[:-8] + bytes(8) + whole)  # the first record fails its checksum
+    result = run("replay", "--all")
+    assert (result.returncode, f"pages of {path.name!r} are damaged" in result.stderr) == (3, True)
+    assert find_loss(index) is None
+
+
+def test_the_torn_end_that_a_killed_crawl_leaves_is_no_gap(run, index):
+    path = archive(GOOD)
+    whole = path.read_bytes()
+    path.write_bytes(whole + whole[:40])
+    assert run("replay").returncode == 0
