@@ -1,6 +1,6 @@
 """Records which digests were sent to which channel, so that none is sent twice."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
@@ -267,3 +267,14 @@ def channels_sent_since(index: Index, series: str, day: date, now: datetime) -> 
     entries = (entry for entry in DIGEST_ATTEMPTS.read_versioned(index) if entry.key.startswith(f"digest:{series}:"))
     logs = (entry.record for entry in entries)
     return {log.channel for log in logs if any(sent >= day for sent in log.sent_days(now))}
+
+
+def list_cut_off(index: Index, since: datetime, now: datetime) -> Iterator[tuple[str, str]]:
+    """Yield the series and the ISO day of each attempt since a time whose process has ended without an outcome."""
+    for entry in DIGEST_ATTEMPTS.read_versioned(index):
+        if not entry.key.startswith("digest:"):
+            continue
+        series, _, _ = entry.key.removeprefix("digest:").rpartition(":")
+        for day, attempt in entry.record.days.items():
+            if attempt.state == "sending" and attempt.at >= since and not attempt.is_in_progress(now):
+                yield series, day

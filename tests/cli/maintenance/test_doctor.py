@@ -1,12 +1,16 @@
 import json
 from collections import namedtuple
+from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
+from aggregator.config import Config
+from aggregator.digest.sending.log import SENDING_TIMEOUT, DigestLog
 from aggregator.errors import IndexBehind
 from aggregator.fetch.identity import DEFAULT_CONTACT
+from aggregator.index import open_configured_index
 from aggregator.model import Page
 from aggregator.operations import doctor
 from aggregator.pipeline.archive.runs import INCOMING, QUARANTINE, ArchiveWriter
@@ -149,3 +153,13 @@ def test_a_project_without_the_stage_for_labels_gets_a_warning(run: CliRunner, m
     line = parse_checks(run("doctor").stdout)["pipeline"]
     assert line.startswith("warn")
     assert "add pipelines.claims.Claims to READ_STAGES" in line
+
+
+def test_a_digest_whose_sending_was_cut_off_is_reported_until_it_is_sent(run: CliRunner, data_dir: Path) -> None:
+    day, started = PAGE.fetched.date(), datetime.now(UTC) - SENDING_TIMEOUT
+    with closing(open_configured_index(Config.load())) as index:
+        log = DigestLog(index, "digest", "mail:ada@example.org")
+        log.record_start(day, "id", started, resend=False, ignore_backoff=False)
+        assert "run `aggregator digest send --date 2026-11-20`" in parse_checks(run("doctor").stdout)["digest"]
+        log.record_end(day, "delivered", started)
+        assert "digest" not in parse_checks(run("doctor").stdout)
