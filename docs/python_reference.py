@@ -76,6 +76,7 @@ def field_names(value: Any) -> list[str]:
 
 def generate_reference() -> Iterator[str]:
     """The lines of the reference, in Markdown."""
+    described: dict[tuple[str, ...], str] = {}
     for section, names in SUPPORTED.items():
         yield f"## {section}\n"
         for name in names:
@@ -83,8 +84,16 @@ def generate_reference() -> Iterator[str]:
             yield f"### {name.replace(':', '.')}\n"
             yield _describe(name.partition(":")[2], value)
             if fields := field_names(value):
-                yield textwrap.fill(f"Fields: {', '.join(f'`{field}`' for field in fields)}.", 120) + "\n"
+                yield _list_fields(name.replace(":", "."), tuple(fields), described)
             yield from (_describe(key, member) for key, member in supported_members(name).items())
+
+
+def _list_fields(name: str, fields: tuple[str, ...], described: dict[tuple[str, ...], str]) -> str:
+    """Return the paragraph on a class's fields. described: the first class with some fields. Later ones link to it."""
+    first = described.setdefault(fields, name)
+    if first != name:
+        return f"It has the same fields as [{first}](#{first.replace('.', '').lower()}).\n"
+    return textwrap.fill(f"Fields: {', '.join(f'`{field}`' for field in fields)}.", 120) + "\n"
 
 
 def _describe(name: str, value: Any) -> str:

@@ -307,6 +307,7 @@ class SiteChecker:
 
 
 async def _reserves_mining(fetch: FetchPage, url: str) -> bool | None:
+    """Read the host's tdmrep.json, or return None if that fails. Crawls don't, so that they make no extra request."""
     try:
         return file_reserves_mining((await fetch(urljoin(url, TDM_FILE))).body)
     except PageUnavailable as error:
