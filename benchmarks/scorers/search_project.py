@@ -57,6 +57,9 @@ class SearchProject:
             record["authors"] = [story.author] if story.author else []
             lines.append(json.dumps(record) + "\n")
         self._run(["index", "add", "-"], self._folder, "".join(lines))
+        # Grouping indexes a story again, and its replaced copy counts in BM25's statistics until tantivy's next merge.
+        # How many copies an import leaves depends on timing, and that reorders results whose scores are close.
+        self._run(["index", "rebuild"], self._folder)
         marker.touch()
 
     @contextmanager

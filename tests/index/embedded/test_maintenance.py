@@ -71,6 +71,23 @@ def test_a_healthy_index_has_no_problems(folder: Path) -> None:
     assert list_problems(folder) == []
 
 
+def test_deleted_stories_count_in_the_scores_until_a_rebuild(tmp_path: Path) -> None:
+    def find_score(name: str) -> float:
+        with closing(EmbeddedIndex(tmp_path / name)) as index:
+            return index.search(Search(Words("wedding"), sort="relevance")).hits[0].score
+
+    lasting = [make_story("wedding", "A wedding"), make_story("tour", "A tour")]
+    for name, stories in (("fresh", lasting), ("used", [*lasting, make_story("passing", "Another wedding")])):
+        with closing(EmbeddedIndex(tmp_path / name)) as index:
+            index.put(stories)
+            index.refresh()
+            index.delete(["passing"])
+            index.refresh()
+    assert find_score("used") < find_score("fresh")
+    EmbeddedMaintenance(tmp_path / "used").rebuild_fulltext(ignore_progress)
+    assert find_score("used") == find_score("fresh")
+
+
 def test_maintenance_does_not_create_a_missing_index(tmp_path: Path) -> None:
     with pytest.raises(BadInput, match="there is no index in"):
         EmbeddedMaintenance(tmp_path)
