@@ -16,7 +16,6 @@ _NAME = re.compile(r"person\d+")
 _RELATIVE_CLAUSE = re.compile(r"\b(?:who|whose|that|known)\b[^,]*")
 _OWNED = re.compile(r"\bwhose (?P<words>(?:\S+ ){1,4}?)(?P<name>person\d+)(?:, [^,]+)?$")  # "whose son OTHER"
 _LIST = re.compile(r"(?:(?:and |& )?(?:his |her )?(?:(?!of )[\w-]+ )?person\d+,? ?)+")  # "wife OTHER", "B and C"
-_OPENING_LIST = re.compile(r"person\d+(?:,|,? and|,? &) person\d")  # "B and C's drummer" may as well list A, B and C
 _LAST_APPOSITION = re.compile(r", person\d+$")  # "B's drummer, C"
 _AGE_BEFORE_NEWS = re.compile(r"\d+, (?!person\d)")  # "NAME, 60, attends funeral of B, killed in crash"
 _NEW_CLAUSE = re.compile(r"\b(?:as|but)\b|[:|–—]")
@@ -56,7 +55,7 @@ def _is_description(text: str, *, has_finite_verb: bool) -> bool:
     has_own_news = any(_pattern(section).search(main_part) for section in ("background", "present", "telling"))
     if has_own_news or _NEW_CLAUSE.search(main_part) or _pattern("tribute").search(text) or _LIST.fullmatch(text):
         return False
-    if _OPENING_LIST.match(text) or _LAST_APPOSITION.search(text):
+    if _LAST_APPOSITION.search(text):
         return False
     if not has_finite_verb and _AGE_BEFORE_NEWS.match(text):
         return False

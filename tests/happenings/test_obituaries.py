@@ -58,9 +58,6 @@ def test_somebody_else_has_died(title: str) -> None:
         "Person0, Person1 Cancel Show After Drummer, 80, Dies",
         "Person0, Person1 Praise Person2, Dead at 80",
         "Person0, Person1 Honor Late Drummer, Dead at 80",
-        "Person0, Person1 and Person2's drummer, dead at 80",
-        "Person0, Person1, Person2 Producer, Dead at 80",
-        "Person0, Person1 & Person2 Drummer, Dies at 80",
         "Person0, Person1 Drummer, Person2, Dies at 80",
         "Person0, whose drummer Person1, died",
         "Person0, Person1 guitarist, plays on",
@@ -68,6 +65,10 @@ def test_somebody_else_has_died(title: str) -> None:
 )
 def test_what_may_be_no_description_is_kept(title: str) -> None:
     assert normalise_obituary(title) == normalise_headline(title)
+
+
+def test_a_description_may_name_both_parents() -> None:
+    assert normalise_obituary("Person0, Person1 and Person2's only child, dead at 54") == "person0 dead at 54"
 
 
 def test_only_the_description_is_ever_left_out(rng) -> None:
