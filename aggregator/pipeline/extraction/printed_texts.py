@@ -38,7 +38,10 @@ def read_with_earlier_text(
 
 
 def prints_deleted_text(earlier_body: str, body: str, page: Page) -> bool:
-    """Return whether a body only lacks something of an earlier one, and its page still prints nearly all of that."""
+    """Return whether the text that seems deleted is still on the page, so that the extraction must have missed it.
+
+    It is false if the body also has new words, or if the page lacks more than a little of the missing text.
+    """
     earlier_key = comparison_key(earlier_body)
     if not all(piece in earlier_key for piece in _cut_into_pieces(body)):  # new words are the outlet's own edit
         return False

@@ -14,7 +14,10 @@ MAX_HEADER_CHARS = 2_500  # by default, nginx refuses a response whose headers e
 
 
 def list_word_notes(context: AppContext, names: Iterable[str]) -> list[str]:
-    """Return a note for each word that was taken for a person with a longer name, and for each pair of names."""
+    """Return sentences that tell the reader whom the names in a request's filters were taken for.
+
+    Only a single word that stands for a longer name gets one, and a value that was split into two names.
+    """
     meanings = (context.interpret_pair(name) or context.interpret_word(name) for name in dict.fromkeys(names))
     return [meaning.note for meaning in meanings if meaning]
 
