@@ -7,9 +7,10 @@ from datetime import timedelta
 import pytest
 
 from aggregator.config import Config
-from aggregator.drops import Listing, NotHtml, Refused
+from aggregator.drops import EmptyPage, Listing, NotHtml, Refused
 from aggregator.model import Headline, Page, Story
 from aggregator.pipeline.extraction.read_stages import ReadPipeline
+from aggregator.reading.headline import reading_from_story
 from tests.support.newsroom import NOON
 
 SUMMARY = "Odalys Merrowick sold her first loaf on Friday. <b>Tavian Brightwater</b> ate it.<script>x()</script>"
@@ -111,3 +112,14 @@ def test_a_story_that_shares_no_words_with_its_url_is_kept(run_pipeline: Callabl
     text = "Im Hafen duftet es seit gestern nach frischem Brot, sagt die Nachbarin der Sängerin und lacht. " * 6
     body = f"<html><title>Es duftet</title><h1>Es duftet</h1><p>{text}</p></html>".encode()
     assert run_pipeline(replace(REFUSED_PAGE, url=url, requested=url, status=200, body=body)).kind == "story"
+
+
+def test_a_stage_can_read_the_page_of_an_imported_story() -> None:
+    url = "https://harbour.example/loaf"
+    story = Story("loaf", url, url, "harbour", NOON, NOON, title="A first loaf", body="She sold it.\n\nHe ate it.")
+    reading = reading_from_story(story)
+    assert [paragraph.text for paragraph in reading.body.iter("p")] == ["She sold it.", "He ate it."]
+    assert "<h1>A first loaf</h1>" in reading.text
+    assert not hasattr(reading, "typo")
+    with pytest.raises(EmptyPage):
+        reading_from_story(replace(story, title="", body=""))

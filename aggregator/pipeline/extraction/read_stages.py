@@ -71,7 +71,8 @@ class ReadPipeline:
     def analyse(self, story: Story) -> Story:
         """Run the stages on the title and body of a story that was imported rather than extracted."""
         reading = headline.reading_from_story(story)
-        analysed = self._run_stages(reading).story
+        _apply_stages(reading, self._stages)
+        analysed = reading.story
         return with_custom(analysed, story.custom, analysed.custom)  # a stage may need the real page for its fields
 
     def retag(self, story: Story) -> Story:
