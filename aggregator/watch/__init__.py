@@ -1,7 +1,7 @@
 """Watches, which are saved searches, with the alerts and the reports that they send."""
 
-from aggregator.watch.query.parsing import WatchQueryParser
-from aggregator.watch.store import (
+lazy from aggregator.watch.query.parsing import WatchQueryParser
+lazy from aggregator.watch.store import (
     add_watch,
     get_watch,
     list_watches,
@@ -11,7 +11,7 @@ from aggregator.watch.store import (
     signing_keys,
     update_watch,
 )
-from aggregator.watch.watch import PACES, Pace, Watch
+lazy from aggregator.watch.watch import PACES, Pace, Watch
 
 __all__ = [
     "PACES",

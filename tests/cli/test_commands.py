@@ -36,6 +36,10 @@ def test_a_command_does_not_import_other_commands() -> None:
     assert not modules & {"scrapy", "elasticsearch", "trafilatura", "dateparser", "fastapi"}
 
 
+def test_threads_are_listed_without_importing_what_corrects_them() -> None:
+    assert "aggregator.operations.corrections.corrector" not in list_imported_modules("threads", "list", "--help")
+
+
 def test_a_spider_does_not_import_the_health_checks() -> None:
     script = "import sys, aggregator.spiders.base; print(*sys.modules)"
     modules = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True).stdout.split()

@@ -11,10 +11,10 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.events.list import rebuild, show_events
 from aggregator.cli.events.show import show_event
 from aggregator.cli.terminal.output import print_lines
-from aggregator.clusters.jsonl import assign_lines
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.people import Tagger
+lazy from aggregator.clusters.jsonl import assign_lines
+lazy from aggregator.people import Tagger
 
 app = typer.Typer(name="clusters", no_args_is_help=True)
 app.command("list")(show_events)

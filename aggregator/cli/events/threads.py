@@ -10,13 +10,11 @@ from aggregator.cli.arguments.context import make_context
 from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sites, Until
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.arguments.selection import Selection
-from aggregator.cli.stories.correct import command_line_corrector
 from aggregator.cli.terminal.caveats import format_caveats
 from aggregator.cli.terminal.formatting import format_time, pluralize, print_indented
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.index import thread_corrections
 from aggregator.model import Thread, ThreadEvent
 from aggregator.search.ranking.caveat_reading import read_caveats_by_id
 from aggregator.search.ranking.caveats import Caveats
@@ -26,6 +24,8 @@ from aggregator.serialization import to_dict
 from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 from aggregator.utils.printable import sanitize
+lazy from aggregator.cli.stories.correct import command_line_corrector
+lazy from aggregator.index import thread_corrections
 
 MAX_LIMIT = 200
 ThreadId = Annotated[str, typer.Argument(metavar="THREAD", help="The id of a thread, as `threads list` shows it.")]

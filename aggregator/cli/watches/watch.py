@@ -22,9 +22,9 @@ from aggregator.utils import jsonlines
 from aggregator.utils.days import Clock
 from aggregator.watch import Watch, store
 from aggregator.watch.feed import current_feed_path
-from aggregator.watch.skipping import skip_news
 from aggregator.watch.state import load_bulletins, load_state, suspended_channels
 from aggregator.watch.status import last_delivery_times
+lazy from aggregator.watch.skipping import skip_news
 
 MAX_RECENT_MESSAGES = 10
 

@@ -7,6 +7,7 @@ from functools import cached_property
 from pathlib import Path
 from threading import Lock
 from typing import Any, cast
+from urllib.parse import quote
 
 import msgspec
 
@@ -25,7 +26,7 @@ class ReadOnlyDatabase:
     """An SQLite file that never changes. It takes no file locks, so threads and forked processes can share it."""
 
     def __init__(self, path: Path) -> None:
-        uri = f"{path.resolve().as_uri()}?immutable=1"
+        uri = f"file:{quote(bytes(path.resolve()))}?immutable=1"  # `Path.as_uri` would import an HTTP client
         self._connection = sqlite3.connect(uri, uri=True, check_same_thread=False)
         self._lock = Lock()
         weakref.finalize(self, self._connection.close)

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import IntEnum
 
-from aggregator.claims.accused import find_accused, names_crime
 from aggregator.clusters.words import stems
 from aggregator.happenings.detect import detect_happenings, has_english_headline
 from aggregator.happenings.grammar import Headline
@@ -26,6 +25,7 @@ from aggregator.people.whose_news import whose_news
 from aggregator.search.headlines.news import GRAVE_HAPPENINGS
 from aggregator.search.ranking.describe import choose_headline
 from aggregator.search.turns import drop_earlier_arrests, refutes_grave_news
+lazy from aggregator.claims.accused import find_accused, names_crime
 
 URGENT_KINDS = ("death", "arrest", "lawsuit", "split", "denial", "allegation")  # happenings and labels, gravest first
 LEGAL_KINDS = ("arrest", "lawsuit")
