@@ -5,9 +5,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from aggregator.config.settings import DEFAULT_DIGEST_EVENTS
 from aggregator.digest import gather
-from aggregator.digest.selection import LATE_DAYS
+from aggregator.digest.chosen import ChosenPerson
+from aggregator.digest.selection import LATE_DAYS, PROMOTION, Backlog, DayStories, ExportedDays, TopEvents
 from aggregator.index import Index
+from aggregator.index.query.nodes import Between, Everything, Exact, Node, Not
 from aggregator.model import Absence, Notice, Story
 from aggregator.utils.days import Clock
 from tests.support.digests import DAY, UTC_CLOCK
@@ -133,3 +136,71 @@ def test_an_undated_story_stays_in_its_day_after_an_edit_on_the_next(index: Inde
     story = make_full_story("undated", published=None, fetched=NOON)
     store_stories(index, replace(story, fetched=NOON + timedelta(hours=14)))
     assert gather(index, DAY, UTC_CLOCK).story_ids == {story.id}
+
+
+def test_an_export_has_all_stories_of_its_days_even_if_they_were_reported(index: Index) -> None:
+    first_day = DAY - timedelta(days=1)
+    start, _ = UTC_CLOCK.span(first_day)
+    _, end = UTC_CLOCK.span(DAY)
+    first, reported = make_dated_story("first", start, start), make_dated_story("reported", NOON, NOON)
+    store_stories(index, first, reported, make_dated_story("next", None, end))
+    material = gather(index, DAY, UTC_CLOCK, written={DAY: {reported.id}}, several_days=ExportedDays(first_day))
+    assert material.story_ids == {first.id, reported.id}
+
+
+def test_a_backlog_has_the_stories_that_its_unsent_digests_reported(index: Index) -> None:
+    day_before = NOON - timedelta(days=1)
+    unsent = make_dated_story("unsent", day_before, day_before)
+    store_stories(index, unsent, make_dated_story("other", NOON, NOON))
+    backlog = Backlog(DAY - timedelta(days=1), frozenset({unsent.id}))
+    assert gather(index, DAY, UTC_CLOCK, several_days=backlog).story_ids == {unsent.id}
+
+
+def test_of_a_busy_day_the_wanted_stories_of_the_top_events_are_gathered(index: Index) -> None:
+    wanted, minor = make_dated_story("wanted", NOON, NOON), make_dated_story("minor", NOON, NOON)
+    unwanted = make_dated_story("unwanted", NOON, NOON, people=())
+    store_stories(index, wanted, minor, unwanted)
+    top_events = TopEvents((wanted.id, unwanted.id), omitted=1)
+    material = gather(index, DAY, UTC_CLOCK, [TAVIAN.id], leading=top_events)
+    assert material.story_ids == {wanted.id}
+    assert material.omitted_events == 1
+
+
+@pytest.mark.parametrize(("query", "count"), [(PROMOTION, 1), (Everything(), 0)])
+def test_a_promotion_is_gathered_only_for_a_query_that_asks_for_it(index: Index, query: Node, count: int) -> None:
+    store_stories(index, make_dated_story("shop", NOON, NOON, promotion="sponsored"))
+    assert len(gather(index, DAY, UTC_CLOCK, query=query).stories) == count
+
+
+def test_a_digest_is_filtered_only_if_it_is_for_a_watch_or_some_people(index: Index) -> None:
+    assert gather(index, DAY, UTC_CLOCK, watch="bakeries").is_filtered
+    assert not gather(index, DAY, UTC_CLOCK).is_filtered
+
+
+@pytest.mark.parametrize(
+    ("query", "expected"),
+    [
+        (Exact("celebrity", TAVIAN.id), True),
+        (Not(Exact("celebrity", TAVIAN.id)), False),
+        (Everything(), False),
+        (Between(NOON), False),
+        (Exact("site", "quaystreet"), False),
+    ],
+)
+def test_a_query_has_a_subject_unless_it_only_excludes_or_says_when_or_where(query: Node, expected: bool) -> None:
+    assert DayStories(DAY, UTC_CLOCK, query=query).has_subject is expected
+
+
+def test_a_digest_of_chosen_people_lists_every_story_unless_it_is_to_be_shorter_than_usual() -> None:
+    material = DayStories(DAY, UTC_CLOCK, chosen=(ChosenPerson(TAVIAN.name),))
+    assert material.wants_every_story(DEFAULT_DIGEST_EVENTS)
+    assert not material.wants_every_story(DEFAULT_DIGEST_EVENTS - 1)
+    assert not DayStories(DAY, UTC_CLOCK).wants_every_story(DEFAULT_DIGEST_EVENTS)
+
+
+def test_a_limited_selection_keeps_just_the_named_stories_duplicates_and_untagged_headlines() -> None:
+    story, duplicate, headline, other = map(make_full_story, ("story", "duplicate", "headline", "other"))
+    untagged = {ChosenPerson(TAVIAN.name): (headline, other)}
+    material = DayStories(DAY, UTC_CLOCK, stories=(story, other), duplicates=(duplicate, other), untagged=untagged)
+    ids = {story.id, duplicate.id, headline.id}
+    assert material.limited_to(ids).story_ids == ids

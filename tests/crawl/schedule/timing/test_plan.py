@@ -347,3 +347,34 @@ def test_a_failed_job_is_not_retried_early(config, index, clock):
     record_run(index, "health", clock, failed=True)
     clock.advance(minutes=4, seconds=59)
     assert list_early_jobs(plan, index, clock) == []
+
+
+def test_busy_sites_together_are_crawled_as_often_as_the_budget_says(config, index, clock):
+    plan = Plan(config, {"a": "", "b": ""})
+    for site in plan.sites:
+        record_run(index, f"crawl {site}", clock, rhythm=Rhythm(50.0))
+    intervals_min = [round((job.due - NOON) / timedelta(minutes=1)) for job in plan.jobs(index, clock())]
+    assert intervals_min == [60, 60]
+
+
+def test_an_interrupted_crawl_is_due_soon_although_the_one_before_it_has_ended(config, index, clock):
+    history = JobHistory(index)
+    history.record_start("crawl a", NOON, "me", 1)
+    history.record_end("crawl a", NOON, 1, "", failed=False, rhythm=None)
+    history.record_start("crawl a", NOON, "dead", 2)
+    (job,) = Plan(config, {"a": "1d"}).jobs(index, clock())
+    assert job.due == NOON + timedelta(minutes=5)
+
+
+@pytest.mark.parametrize("has_started", [True, False], ids=["stopped after some pages", "could not start"])
+def test_the_pause_does_not_grow_for_crawls_that_made_progress_or_could_not_start(config, index, clock, has_started):
+    history = JobHistory(index)
+    for token in range(1, 5):
+        history.record_start("crawl a", NOON, "me", token)
+        if has_started:
+            history.record_progress("crawl a", NOON, token, "the reason")
+        else:
+            history.record_error("crawl a", token, "the reason")
+    (job,) = Plan(config, {"a": ""}).jobs(index, clock())
+    assert job.due == NOON + timedelta(minutes=5)
+    assert history.get("crawl a").account == "the reason"
