@@ -90,3 +90,25 @@ def test_a_story_from_which_an_editor_removed_the_person_is_not_the_subject(agen
     agency.digest()
     agency.correct("remove-person", death, SMALL)
     assert headline(agency.digest()) == FERRY_TITLE
+
+
+@pytest.mark.parametrize("is_one_event", [False, True])
+@pytest.mark.parametrize("denial", [f"Police say they did not arrest {STAR}", f"Police deny arrest of {STAR}"])
+@pytest.mark.parametrize("repeats", [0, 2])
+def test_an_arrest_that_was_denied_is_not_the_subject(agency, denial, is_one_event, repeats):
+    arrest = f"{STAR} arrested after bar fight"
+    reports = [make_report("port", arrest, NIGHT - HOUR), make_report("pier", denial, NIGHT + HOUR)]
+    reports += (make_report(site, arrest, NIGHT + 2 * HOUR) for site in THINGS[:repeats])
+    agency.add(make_report("quay", FERRY_TITLE))
+    if is_one_event:
+        agency.add_event(*reports)
+    else:
+        agency.add(*reports)
+    assert read_subject(agency) == FERRY_TITLE
+
+
+@pytest.mark.parametrize("place", ["custody", "jail"])
+def test_a_death_in_the_event_of_the_days_arrest_is_the_subject(agency, place):
+    death = make_report("pier", f"{STAR} dies in {place}", NIGHT - HOUR)
+    agency.add_event(make_report("port", f"{STAR} arrested at airport"), death)
+    assert read_subject(agency) == death.title

@@ -6,16 +6,26 @@ from aggregator.digest.chosen import ChosenPerson, find_appearances
 from aggregator.digest.contents.roster_line import Gravity, MajorNews, RosterLine
 from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Story
+from aggregator.people.whose_news import share_people
 from aggregator.search.headlines.news import is_major_news
+from aggregator.search.turns import may_turn
 
 
-def list_major_news(line: RosterLine, stories: Mapping[str, Story]) -> Iterator[MajorNews]:
+def list_major_news(
+    line: RosterLine, stories: Mapping[str, Story], overnight: Collection[Story]
+) -> Iterator[MajorNews]:
     """Yield the major news among a person's stories. stories: by the ids that the digest has.
 
     Since midnight, only the person's own news counts. On the digest's days, so does that of whomever a story is about.
+
+    overnight: the stories since midnight. What one of them may take back is left out, except a death. A remark such
+    as "I can't believe it" must not cost that the subject, and `find_caveats` finds any doubt about it.
     """
     for entry in line.since_midnight:
-        if entry.id in stories and (gravity := rate_own_news(stories[entry.id], [line.person])):
+        story = stories.get(entry.id)
+        if story is None or not (gravity := rate_own_news(story, [line.person])):
+            continue
+        if gravity == Gravity.DEATH or not any(_may_take_back(other, story) for other in overnight):
             yield MajorNews(entry.id, gravity)
     for id in dict.fromkeys(entry.id for entry in (*line.standing_entries, *line.standing_clips)):
         story = stories.get(id)
@@ -29,6 +39,13 @@ def rate_own_news(story: Story, people: Collection[ChosenPerson]) -> Gravity:
         return Gravity.MINOR
     appearances = (each for each in find_appearances(story, people) if each.is_own)
     return max((_rate_news(each.story, each.ids) for each in appearances), default=Gravity.MINOR)
+
+
+def _may_take_back(other: Story, story: Story) -> bool:
+    """Return whether another story on the same matter denies or negates anything that this one doesn't."""
+    has_same_topic = share_people(other, story) and not set(other.happenings).isdisjoint(story.happenings)
+    is_same_matter = other.event_id == story.event_id or has_same_topic
+    return other.id != story.id and is_same_matter and may_turn(other, [story], any_negation=True)
 
 
 def _rate_news(story: Story, ids: Collection[str]) -> Gravity:
