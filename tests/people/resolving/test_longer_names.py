@@ -92,6 +92,22 @@ def test_a_full_name_that_always_follows_one_first_name_is_a_strangers(title: st
 
 
 @pytest.mark.parametrize(
+    ("word", "name"),
+    [
+        ("Brit", "Tom Holland"),
+        ("Scot", "Lewis Capaldi"),
+        ("Dane", "Mads Mikkelsen"),
+        ("Thor", "Chris Hemsworth"),
+        ("Ken", "Ryan Gosling"),
+        ("Elvis", "Austin Butler"),
+    ],
+)
+def test_a_nationality_or_a_role_makes_no_longer_name(shipped_tagger: Tagger, word: str, name: str) -> None:
+    tags = shipped_tagger.tag(f"{word} {name} Wins Prize", f"The prize went to {word} {name} on Monday.", "en")
+    assert name in [person.name for person in tags.people]
+
+
+@pytest.mark.parametrize(
     ("ending", "is_subject"),
     [("Led", True), ("Produced", True), ("Curated", True), ("Starring", True), ("Okafor", False), ("Fred", False)],
 )
