@@ -101,8 +101,7 @@ def _read_row(row: tables.Row) -> _Entry:
     title = " ".join((name or row.text("title") or feed_name).split())
     if link and title:
         link = NamedUrl(link.url, title)
-    is_declared_feed = text in declared_texts or bool(feed_name)
-    return _Entry(row.line, text, link, is_feed_title=not name, is_declared_feed=is_declared_feed)
+    return _Entry(row.line, text, link, is_feed_title=not name, is_declared_feed=text in declared_texts)
 
 
 def _find_feed_name(row: tables.Row) -> str:

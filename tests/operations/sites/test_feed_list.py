@@ -144,8 +144,15 @@ def test_the_address_is_taken_from_the_column_that_has_one(tmp_path: Path, text:
     assert [(entry.title, entry.feed) for entry in feeds] == [(name, "https://glint.example/latest.xml")]
 
 
-@pytest.mark.parametrize("header", ["Name,Feed,URL", "Notes,RSS,URL"])
-def test_the_home_page_of_an_outlet_without_a_feed_is_no_feed(tmp_path: Path, header: str) -> None:
-    (tmp_path / "feeds").write_text(f"{header}\nGlint,none,https://glint.example/")
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Name,Feed,URL\nGlint,none,https://glint.example/",
+        "Notes,RSS,URL\nGlint,none,https://glint.example/",
+        "URL,Feed\nhttps://glint.example/,none",
+    ],
+)
+def test_the_home_page_of_an_outlet_without_a_feed_is_no_feed(tmp_path: Path, text: str) -> None:
+    (tmp_path / "feeds").write_text(text)
     with pytest.raises(BadInput, match="no feeds found"):
         read_feed_list(tmp_path / "feeds", lambda message: None)
