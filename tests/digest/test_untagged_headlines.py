@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.digest.rendering.render import headline
+from aggregator.errors import BadInput
 from tests.support.clients import FRIDAY, SMALL, STAR, STRANGER, any_of_names, make_news, on_both_indexes, under
 from tests.support.durations import DAY
 
@@ -107,6 +108,25 @@ def test_the_removal_of_the_person_holds(agency, is_stored):
     agency.add(replace(make_news("fire", FIRE.title), fetched=FIRE.fetched + DAY))
     agency.correct("remove-person", FIRE, SMALL)
     assert FIRE.url not in agency.read("json")
+
+
+@pytest.mark.parametrize("is_stored", [False, True])
+def test_an_editor_can_remove_the_person_who_has_no_tag(agency, is_stored):
+    tagged = make_news("smoke", f"{SMALL} thanks the fire brigade")
+    agency.add_event(FIRE, tagged)
+    if is_stored:
+        assert FIRE.url in agency.read()
+    for _ in range(2):
+        agency.correct("remove-person", FIRE, SMALL)
+    text = under(SMALL, agency.read())
+    assert (FIRE.url in text, tagged.url in text) == (False, True)
+    assert len(agency.index.get([FIRE.id])[0].corrections) == 1
+
+
+def test_nobody_can_be_removed_whom_the_headline_does_not_name(agency):
+    agency.add(FIRE)
+    with pytest.raises(BadInput, match="not one of this story's people"):
+        agency.correct("remove-person", FIRE, STAR)
 
 
 def test_a_takedown_leaves_nothing_under_the_name(agency):
