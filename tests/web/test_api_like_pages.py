@@ -180,6 +180,22 @@ def test_a_minor_is_not_offered_for_a_similar_name(client, path, parameter):
     assert not is_offered(CHILD)
 
 
+def test_a_search_corrects_no_name_to_a_minors(client):
+    def is_corrected(name):
+        misspelt = " ".join(word[:2] + word[3:] for word in name.split())
+        return name in " ".join(get_json(client, "/search", q=misspelt)["notes"])
+
+    assert is_corrected(HER)
+    assert not is_corrected(CHILD)
+
+
+@pytest.mark.parametrize("parameters", [{}, {"since": YESTERDAY}, {"follow": HER_ID}])
+def test_a_digest_has_no_section_for_a_minor(client, parameters):
+    names = [section["name"] for section in get_json(client, f"/digests/{TODAY}", **parameters)["sections"]]
+    assert HER in names
+    assert CHILD not in names
+
+
 def test_a_minor_has_no_profile_but_can_be_searched_for(client):
     assert get_json(client, f"/celebrities/{CHILD_ID}/with") == []
     assert get_json(client, f"/celebrities/{CHILD_ID}/terms") == []

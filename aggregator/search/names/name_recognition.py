@@ -2,12 +2,14 @@
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import UTC, datetime
 from functools import cache, cached_property
 from itertools import pairwise
 from typing import Literal
 
 from aggregator.attribution.outlets import DATA, read_outlets
 from aggregator.people import Gazetteer, english
+from aggregator.people.facts import is_listed
 from aggregator.people.gazetteer.entry import IN_TITLE, Alias
 from aggregator.people.matching.meanings import Meanings, get_meanings
 from aggregator.people.matching.name_tables import HOUSEHOLD_FAME
@@ -318,8 +320,16 @@ class NameRecogniser:
             yield NameMatch(start, end, text, (slug,), meant=self.name(slug))
             return
         for spelling in self._misspellings[end - start > 1].find(typed):
-            if match := self.take_for(spelling, text):
+            match = self.take_for(spelling, text)
+            if match and not self._may_suggest(match):
+                return  # a less similar name is hardly meant
+            if match:
                 yield replace(match, start=start, end=end)
+
+    def _may_suggest(self, match: NameMatch) -> bool:
+        """Return False for a name that only minors and private people have."""
+        today = datetime.now(UTC).date()
+        return match.kind != "person" or any(is_listed(self._gazetteer, slug, today) for slug in match.people)
 
     @cached_property
     def _misspellings(self) -> tuple[MisspellingIndex, MisspellingIndex]:

@@ -1,7 +1,7 @@
 """Caches the digests that the pages and the API show, and finds the days that have one."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import MAXYEAR, date, timedelta
 from functools import partial
 
@@ -67,10 +67,9 @@ def full_digest(context: AppContext, day: date) -> Edition:
     Raises BadInput for a day before the web existed or far in the future.
     """
     _check_day(day)
-    if published := _published_digest(context, day):
-        return published
     build = partial(compose_live, digest_service(context), day)
-    return context.cache.get_or_set(("digest", day), DIGEST_TTL_S, build)
+    edition = _published_digest(context, day) or context.cache.get_or_set(("digest", day), DIGEST_TTL_S, build)
+    return _without_private_people(context, edition)
 
 
 def load_api_digest(context: AppContext, day: date) -> Edition:
@@ -112,9 +111,8 @@ def period_digest(context: AppContext, since: str, day: date, followed: Collecti
 
 def page_digest(context: AppContext, day: date, since: str = "", followed: Collection[str] = ()) -> Edition:
     """Return the digest that a page and its downloads show: of one day, or from `since` to it. Raises BadInput."""
-    if since:
-        return period_digest(context, since, day, followed)
-    return events_digest(context, day, followed)
+    edition = period_digest(context, since, day, followed) if since else events_digest(context, day, followed)
+    return _without_private_people(context, edition)
 
 
 def find_latest_day(context: AppContext) -> date:
@@ -168,6 +166,17 @@ def _published_digest(context: AppContext, day: date) -> Edition | None:
     load = partial(load_published, digest_service(context), day)
     edition = context.cache.get_or_set(("published digest", day), DIGEST_TTL_S, load)
     return keep_listed_names(edition, context.gazetteer) if edition and context.is_restricted else edition
+
+
+def _without_private_people(context: AppContext, edition: Edition) -> Edition:
+    """Return a digest whose lists of the day's people have no minor and no private person. Its events stay."""
+
+    def may_list(name: str) -> bool:
+        return all(map(context.is_listed, context.gazetteer.lookup_ids(name)))
+
+    sections = tuple(section for section in edition.sections if context.is_listed(section.id))
+    others = tuple((name, count) for name, count in edition.others if may_list(name))
+    return replace(edition, sections=sections, others=others)
 
 
 def _digest_teaser(edition: Edition) -> Teaser:
