@@ -10,6 +10,8 @@ from aggregator.clusters.same_news import StoryText, adds_news, has_same_news, i
 from aggregator.model import HEADLINE, SPIDER, Correction, Fetch
 from tests.support.backends import put_and_group
 from tests.support.follow_ups import BACKGROUND, DEATH, HOSPITAL, make_report, retract, take_down
+from tests.support.stories import make_clusterable_story
+from tests.support.wire_texts import INDEPENDENT_TEXT, WIRE_TEXT
 
 CAPTION = "The performer waves to a crowd outside a cinema in a picture that was taken last summer, on a tour."
 
@@ -31,6 +33,25 @@ def test_the_text_of_a_duplicate_does_not_put_other_news_under_its_original(inde
     with_old_headline = make_report((HOSPITAL[0], DEATH[1]), 1, "port")
     death = make_report(DEATH, 2, "pier")
     assert group_in_turn(index, original, with_old_headline, death) == [None, original.id, None]
+
+
+def test_a_report_that_arrives_with_a_story_and_its_copy_is_no_duplicate_despite_their_headline(index):
+    bodies = {"wire": WIRE_TEXT, "copy": WIRE_TEXT, "report": INDEPENDENT_TEXT}
+    stories = [
+        make_clusterable_story(id, "Odalys Merrowick opens her third bakery", body, at=at, site=id)
+        for at, (id, body) in enumerate(bodies.items())
+    ]
+    assert [story.duplicate_of for story in put_and_group(index, stories)] == [None, "wire", None]
+
+
+def test_an_upgrade_frees_a_duplicate_whose_news_is_only_in_its_headline():
+    death = make_report((DEATH[0], HOSPITAL[1].replace("today", "on Friday")), 1, "port")
+    assert is_false_duplicate(death, make_report(HOSPITAL))
+
+
+def test_a_copy_stays_with_its_original_when_a_retraction_replaces_that_text(index):
+    original, copy = make_report(HOSPITAL), make_report(HOSPITAL, 1, "port")
+    assert group_in_turn(index, original, copy, retract(original, 2)) == [None, original.id, None]
 
 
 def test_a_copy_of_a_page_that_is_gone_is_an_original(index):
@@ -83,6 +104,7 @@ def test_a_notice_that_a_selector_finds_on_every_page_makes_no_duplicates(index)
         ("Odalys Merrowick buys a lighthouse", "quay", True, True),
         ("Odalys Merrowick buys a lighthouse", "port", True, False),
         ("Odalys Merrowick buys a lighthouse", "quay", False, False),
+        ("Odalys Merrowick builds a stage in her garden", "quay", True, True),
         ("Odalys Merrowick leaves hospital", "quay", True, False),
     ],
 )
