@@ -42,9 +42,9 @@ def first_notice(story: Story, kinds: Iterable[NoticeKind]) -> tuple[datetime, s
     return None
 
 
-def shorten_notice(text: str) -> str:
+def shorten_notice(text: str, max_chars: int = MAX_SHOWN_NOTICE_CHARS) -> str:
     """Return as much of a notice as stands beneath a headline."""
-    return shorten(text, MAX_SHOWN_NOTICE_CHARS, placeholder=" …")
+    return shorten(text, max_chars, placeholder=" …")
 
 
 def text_before_retraction(story: Story) -> Story | Revision:

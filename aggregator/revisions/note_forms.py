@@ -27,10 +27,11 @@ def is_note(paragraph: str, outlet: str | None) -> bool:
 
 def may_be_note(paragraph: str, outlet: str | None) -> bool:
     """Return whether a paragraph would be a note but for its words of routine or of an offer."""
-    if says(own_words(paragraph), _NOTE_LABEL):
+    if is_labelled(paragraph):
         return True
     sentences = own_sentences(paragraph, outlet) if _is_whole(paragraph) else []
-    return any(_is_about_article(sentence) and not says(sentence, "<request>") for sentence in sentences)
+    plugs = [sentence for sentence in sentences if says(sentence, "<request>") and says(sentence, "<this article>")]
+    return any(_is_about_article(sentence) for sentence in sentences if sentence not in plugs)
 
 
 def speaks_of_article(paragraph: str, outlet: str | None) -> bool:
@@ -38,9 +39,14 @@ def speaks_of_article(paragraph: str, outlet: str | None) -> bool:
     return any(map(_is_about_article, list_statements(paragraph, outlet)))
 
 
+def is_labelled(paragraph: str) -> bool:
+    """Return whether a paragraph begins with a label such as "Note:" or "Update:", whatever follows."""
+    return says(own_words(paragraph), _NOTE_LABEL)
+
+
 def has_note_label(paragraph: str, outlet: str | None) -> bool:
     """Return whether a label such as "Note:" or "Update:" is followed by a statement."""
-    return says(own_words(paragraph), _NOTE_LABEL) and bool(list_statements(paragraph, outlet))
+    return is_labelled(paragraph) and bool(list_statements(paragraph, outlet))
 
 
 def is_editors_note(paragraph: str, outlet: str | None) -> bool:
@@ -53,10 +59,11 @@ def is_editors_label(line: str) -> bool:
     return says(own_words(line), rf"{_EDITORS_LABEL}\W*$")
 
 
-def is_mere_update(paragraph: str, outlet: str | None) -> bool:
-    """Return whether a note only adds news, or says that news was added. It then casts no doubt on the headline."""
+def is_harmless(paragraph: str, outlet: str | None) -> bool:
+    """Return whether a note casts no doubt on the headline: it only adds news, says so, or is a standard advisory."""
     statements = list_statements(paragraph, outlet)
-    others = [sentence for sentence in statements if not says(sentence, "<only updated>")]
+    wording = "<only updated>" if admits_fault(paragraph, outlet) else "(?:<only updated>|<advisory>)"
+    others = [sentence for sentence in statements if not says(sentence, wording)]
     if any(map(_is_about_article, others)):
         return False
     return not others or says(others[0], r"^\W*<update label>")

@@ -1,20 +1,26 @@
 """Judges the message that a page shows where the rest of its story was: it may be a *wall*, or a note.
 
 A wall is a paywall, or a request for consent or for patience. It never replaces a stored text, and it is never quoted.
+What is taken for one is lost, while a wall that is missed only turns the stored text into a revision. So in doubt, a
+message is no wall.
 """
 
-from collections.abc import Sequence
 from typing import NamedTuple
 
 from aggregator.model import Revision
-from aggregator.revisions.note_forms import admits_fault, has_note_label, is_aside, is_note, speaks_of_article
-from aggregator.revisions.own_voice import own_words, says
-from aggregator.revisions.substitutes import MAX_NOTICE_CHARS, MIN_STORY_CHARS, names_subject
+from aggregator.revisions.note_forms import (
+    admits_fault,
+    has_note_label,
+    is_aside,
+    is_labelled,
+    is_note,
+    speaks_of_article,
+)
+from aggregator.revisions.own_voice import MAX_PARAGRAPH_CHARS, own_sentences, own_words, says
+from aggregator.revisions.substitutes import MIN_STORY_CHARS, is_placeholder, names_subject
 
 MAX_OPENING_SHARE = 2 / 3  # of a story, that a wall leaves
 MAX_PARAGRAPHS = 100  # the rest of a longer text counts as one
-MAX_OFFER_CHARS = 400  # in one paragraph
-MAX_TEASING_CHARS = 200  # beside an offer; more may be a new version of the story
 
 
 class _Remainder(NamedTuple):
@@ -25,22 +31,18 @@ class _Remainder(NamedTuple):
 
 
 def is_wall(text: Revision, previous: Revision) -> bool:
-    """Return whether a text has lost the end of the previous one, and has a message of the site instead."""
+    """Return whether a text has lost the end of the previous one, and only tells the reader about access instead."""
+    if text.title != previous.title or len(text.body) >= len(previous.body):
+        return False
     remainder = _find_remainder(text, previous)
-    if remainder is None or len(text.body) >= len(previous.body):
+    if remainder is None or len("".join(remainder.message)) > MAX_PARAGRAPH_CHARS:
         return False
-    if len("".join(remainder.message)) > MAX_NOTICE_CHARS:
+    if any(map(is_labelled, remainder.message)) and not _may_be_site_notice(text, previous):
         return False
-    has_same_title = text.title == previous.title
-    if not has_same_title and not remainder.has_opening:  # this may be another post
-        return False
-    if _is_offer(remainder.message):
-        return True
-    if not has_same_title or _is_note(remainder, previous, None):
-        return False
-    may_be_rewrite = not remainder.has_opening and names_subject(text.body, previous)
-    wording = "(?:<this story>|please)" if may_be_rewrite else "<message of the site>"
-    return all(says(own_words(paragraph), wording) for paragraph in remainder.message)
+    sentences = [sentence for paragraph in remainder.message for sentence in own_sentences(paragraph)]
+    is_about_access = any(says(sentence, "<wall>") for sentence in sentences)
+    has_news = not all(says(sentence, "(?:<wall>|<beside a wall>)") for sentence in sentences)
+    return is_about_access and not has_news and not _is_note(remainder, previous, None)
 
 
 def find_note_in_place(text: Revision, previous: Revision, outlet: str | None = None) -> str | None:
@@ -68,13 +70,9 @@ def _find_remainder(text: Revision, previous: Revision) -> _Remainder | None:
     return _Remainder(has_opening, message) if message else None
 
 
-def _is_offer(message: Sequence[str]) -> bool:
-    """Return whether a message offers the story, and has little else. A new version may end with a plug too."""
-    offers = [each for each in message if len(each) <= MAX_OFFER_CHARS and says(own_words(each), "<offer>")]
-    if not offers or admits_fault(" ".join(offers), None):
-        return False
-    others = [each for each in message if each not in offers]
-    return len("".join(others)) <= MAX_TEASING_CHARS
+def _may_be_site_notice(text: Revision, previous: Revision) -> bool:
+    """Return whether a labelled text has nothing of the story, as in "To our readers: We will be back on Monday"."""
+    return is_placeholder(text, previous) and not says(own_words(text.body), r"^\W*<update label>")
 
 
 def _is_note(remainder: _Remainder, previous: Revision, outlet: str | None) -> bool:

@@ -56,11 +56,16 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("retraction", "Nous avons décidé de retirer cet article."),
     ("retraction", "Abbiamo deciso di ritirare questo articolo."),
     ("retraction", "Retratação: a cantora não foi presa."),
-    ("retraction", "A magazine reported in May that he had quit music. This story has since been retracted."),
+    ("retraction", "An earlier version claimed that he had quit music. This story was retracted on Monday."),
+    ("retraction", "Editor's note: A magazine reported that he had quit music. This story has since been retracted."),
+    ("update", "This story has been updated to note that the petition was filed in May and has since been withdrawn."),
+    ("update", "This story has been updated to say the charge was brought in 2019 and has since been withdrawn."),
+    ("update", "This story was updated after the lawsuit was filed and was later withdrawn."),
+    ("correction", "Correction: This article originally said the offer was made in May and was withdrawn in June."),
     ("retraction", "Editor's note: This article did not meet our editorial standards and has been retracted."),
     ("retraction", "UPDATE (May 4, 3:15 pm): This story has been withdrawn by the agency."),
+    ("retraction", "The claim was false. This story was later retracted."),
     ("retraction", "This story was wrong and was later withdrawn."),
-    ("retraction", "This story relied on a letter that was forged and has been retracted."),
     ("retraction", "This story made claims that were false and was retracted."),
     ("update", "Editor's note: This story discusses grief."),
     ("correction", "An earlier version misstated her age."),
@@ -79,6 +84,12 @@ NON_NOTICES = (
     "This story is about a lawsuit that was filed in May and was withdrawn in June.",
     "This story began when a complaint was made against her and was later withdrawn.",
     "This story was wrong and was temporarily withdrawn.",
+    "This story includes a claim which appeared in a court filing and was later retracted.",
+    "A magazine reported in May that he had quit music. This story has since been retracted.",
+    "A gossip site had her down as broke last year. This story was later retracted.",
+    "According to the Courier, she had sunk a yacht. This story has since been retracted.",
+    "This story was quickly withdrawn after lawyers wrote to the paper.",
+    "This story concerns an offer made in May and has since been withdrawn.",
     "Editor's note: Sign up for our newsletter.",
     "Editor's note: This story contains spoilers.",
     "An earlier version of the song was sadder.",
@@ -203,6 +214,21 @@ def test_the_place_of_a_paragraph_tells_which_story_it_means(line, place, is_not
 def test_a_plain_retraction_counts_wherever_it_stands(line, place) -> None:
     body = [*STORY[:place], line, *STORY[place:]]
     assert find_notices(body, body=body) == (Notice("retraction", line),)
+
+
+@pytest.mark.parametrize("separator", [" ", "\n", " She sang all night." * 50 + " "], ids=["beside", "below", "far"])
+@pytest.mark.parametrize(
+    "sequel",
+    [
+        "This story was later retracted, and the paper paid damages.",
+        "This article was later withdrawn, but the actor sued.",
+        "This story has since been retracted, and the blog has apologised.",
+    ],
+)
+def test_a_plain_retraction_after_the_report_of_another_outlet_is_no_notice(sequel, separator) -> None:
+    report = "In March the Daily Bugle claimed that Saltmarsh had bribed a juror."
+    body = [*STORY[:2], *f"{report}{separator}{sequel}".split("\n"), *STORY[2:]]
+    assert find_notices(body, body=body) == ()
 
 
 @pytest.mark.parametrize(("start", "is_notice"), [("", True), ("“", False)])

@@ -63,11 +63,33 @@ WALLS = (
     "This story is part of Lantern Plus. Plans start at $1 a week, and can be cancelled at any time.",
     "Our full report on Odalys Merrowick is reserved for paying supporters.",
     "Want the whole story on Odalys Merrowick? Join Lantern Plus today.",
-    "Editor's note: This story about Odalys Merrowick is available to subscribers only.",
+    "This story about Odalys Merrowick is available to subscribers only.",
+    "Subscribe to continue reading. Already a subscriber? Log in.",
     "Sorry, we could not load this story about Odalys Merrowick. Please refresh the page.",
-    "To our readers: We are moving to a new home. Everything will be back on Monday.",
     "We noticed an ad blocker. Disable it to see our story about Odalys Merrowick.",
     "Il vous reste 82 % de cet article à lire. La suite est réservée aux membres.",
+)
+NEW_ENDINGS = (
+    "Update: Fire crews say that all cast members got out before the blaze.",
+    "Update: Family members say that the guitarist was at home all along.",
+    "Update: We have learned that the traveller was another man.",
+    "Family members have since said that she only came to visit a friend.",
+    "UPDATE: His publicist tells us that the two still work together, and our source now agrees.",
+    "The club says that his membership was never in doubt.",
+    "Editor's note: Several readers have pointed out that the video is from a rehearsal.",
+    "Update: Police say that no assault took place. If you have information, call the station.",
+    "He died there in the afternoon, his family said. In lieu of flowers, they asked fans to donate to the lifeboats.",
+    "Odalys Merrowick denies buying the ferry. We have asked the harbour for comment.",
+    "Odalys Merrowick did not buy the ferry after all, and plans to register a complaint about the reports.",
+    "A spokesman for Merrowick said the sale is off, and the membership of the yacht club has been cancelled.",
+    "The mayor said that members of the council had not approved the sale.",
+    "The sale was called off on Monday, we can reveal.",
+    "She died on Monday. Subscribe to continue reading.",
+    "Update: Sign in to read this story, which is now about her cousin.",
+)
+ADVISORIES = (
+    "Editor's note: This story contains discussion of suicide.",
+    "Editor's note: Charges are accusations, and all suspects are presumed innocent until proven guilty.",
 )
 
 
@@ -177,12 +199,42 @@ def test_a_note_about_the_article_comes_before_later_updates():
         (COMPLAINT, True),
         ("We got this wrong.", True),
         ("Update: This story no longer names the buyer.", True),
+        ("Editor's note: Ms Merrowick is alive and well.", True),
+        ("Editor's note: This story contains false claims of abuse.", True),
+        *((advisory, False) for advisory in ADVISORIES),
         (UPDATE, False),
         ("This story has been updated with a statement.", False),
     ],
 )
 def test_a_note_about_the_article_differs_from_an_update(text, is_about_article):
     assert [note.is_about_article for note in find_notes(edit([*STORY, text]))] == [is_about_article]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_about_article"),
+    [
+        *((advisory, False) for advisory in ADVISORIES),
+        ("Editor's note: The writer is her cousin.", False),
+        ("Editor's note: We no longer stand by this story.", True),
+    ],
+)
+def test_a_note_at_the_first_fetch_casts_doubt_only_if_it_admits_a_fault(text, is_about_article):
+    (note,) = find_notes(merge_all([fetch([text, *STORY], 0)]))
+    assert note.is_about_article == is_about_article
+
+
+def test_a_long_note_keeps_the_sentence_that_takes_its_claim_back():
+    note = (
+        "Editor's note: This article, which was first published on the morning of 1 January under the byline of our "
+        "showbusiness correspondent and was shared widely on social media, reported that Ms Glimm is pregnant with "
+        "twins. That is false, and she is not pregnant."
+    )
+    assert list_quotes(edit([note, *STORY])) == [("Note by its outlet", note)]
+
+
+def test_a_correction_that_was_stored_only_in_part_ends_in_an_ellipsis():
+    (text,) = list_texts(edit([*STORY, CORRECTION + " The lease is long." * 50]))
+    assert text.endswith(" …")
 
 
 def test_each_correction_is_quoted_once_and_the_latest_first():
@@ -211,6 +263,34 @@ def test_a_wall_is_no_note_and_replaces_no_text(wall, kept):
     for fetches in permutations((fetch(STORY, 0), fetch([*STORY[:kept], wall], 1, ["Updated 4 May, 10:15"]))):
         story = merge_all(fetches)
         assert (story.body, story.edits, find_notes(story)) == ("\n\n".join(STORY), (), [])
+
+
+def test_a_labelled_notice_of_the_site_that_has_nothing_of_the_story_is_a_wall():
+    story = edit(["To our readers: We are moving to a new home. Everything will be back on Monday."])
+    assert (story.body, find_notes(story)) == ("\n\n".join(STORY), [])
+
+
+@pytest.mark.parametrize("ending", NEW_ENDINGS)
+def test_news_after_the_opening_is_no_wall(ending):
+    text = [*STORY[:2], ending]
+    assert edit(text).body == "\n\n".join(text)
+
+
+@pytest.mark.parametrize("wall", WALLS)
+def test_a_text_with_a_new_headline_is_no_wall(wall):
+    later = fetch([STORY[0], wall], 1)
+    later = replace(later, title="Odalys Merrowick dies", text_hash=text_hash("Odalys Merrowick dies", later.body))
+    assert merge_all([fetch(STORY, 0), later]).title == later.title
+
+
+def test_a_wall_that_is_missed_gives_no_mark_if_it_speaks_of_the_outlets_reporting():
+    story = edit([STORY[0], "Enjoying our coverage of Odalys Merrowick? A digital pass costs less than a coffee."])
+    assert ([each.kind for each in story.edits], find_notes(story)) == (["unverified"], [])
+
+
+def test_a_short_text_beside_a_new_time_of_update_is_stored():
+    text = ["The woman was found safe and well."]
+    assert merge_all([fetch(STORY, 0), fetch(text, 1, ["Updated 4 May, 10:15"])]).body == text[0]
 
 
 @pytest.mark.parametrize("kept", [0, 1, 2])
