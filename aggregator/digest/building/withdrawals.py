@@ -10,6 +10,7 @@ from aggregator.digest.contents.items import BriefEvent, DigestEvent
 from aggregator.digest.contents.parts import lead_of
 from aggregator.model import Story
 from aggregator.revisions.marks import story_marks
+from aggregator.search.ranking.summary import may_summarise
 from aggregator.search.sites import load_outlets
 from aggregator.search.sourcing.citations import compact_name
 
@@ -27,6 +28,7 @@ def list_cited_ids(edition: Edition) -> Iterator[str]:
 def without_withdrawn[Item: (DigestEvent, BriefEvent)](item: Item, stories: Mapping[str, Story]) -> Item:
     """Return an item without its quotations from withdrawn stories and its links to them. Its headlines stay.
 
+    Its summary also goes if that is from another story with a note.
     A hidden story is left to `correct_edition`, so that it returns to a file when an editor undoes that.
     """
 
@@ -34,13 +36,17 @@ def without_withdrawn[Item: (DigestEvent, BriefEvent)](item: Item, stories: Mapp
         story = stories.get(id)
         return id != lead_of(item).id and story is not None and story.is_withdrawn and not story.is_hidden
 
+    def is_unfit(id: str) -> bool:
+        story, lead_id = stories.get(id), lead_of(item).id
+        return id != lead_id and story is not None and not may_summarise(story, lead_id) and not story.is_hidden
+
     quote = None if item.quote and is_gone(item.quote.story) else item.quote
     if isinstance(item, BriefEvent):
         return replace(item, quote=quote)
     return replace(
         item,
         quote=quote,
-        summary=None if item.summary and is_gone(item.summary.story) else item.summary,
+        summary=None if item.summary and is_unfit(item.summary.story) else item.summary,
         first=None if item.first and is_gone(item.first.id) else item.first,
         others=tuple(link for link in item.others if not is_gone(link.id)),
     )

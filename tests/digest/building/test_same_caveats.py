@@ -7,6 +7,7 @@ import pytest
 from aggregator.digest import render
 from aggregator.digest.building.updates import update_edition
 from aggregator.digest.contents.changes import StoryChange
+from aggregator.digest.contents.quotes import CreditedSummary
 from aggregator.digest.formats import FILE_FORMATS
 from aggregator.digest.rendering.render import headline
 from aggregator.model import Absence, Notice
@@ -73,6 +74,31 @@ def test_a_later_note_is_quoted_in_every_format(index, paragraph, notices, headi
     assert [line.heading for line in edition.events[0].updates] == [heading]
     assert all(paragraph.partition(": ")[2] in read_text(edition, form) for form in FILE_FORMATS)
     assert (headline(edition) == CLAIM) == is_subject
+
+
+@pytest.mark.parametrize(
+    "note",
+    [
+        "Editor's note: This story contains discussion of suicide.",
+        "Editor's note: Charges are accusations, and all suspects are presumed innocent until proven guilty.",
+    ],
+)
+def test_a_routine_note_is_quoted_and_leaves_the_subject(index, note):
+    story = make_report("quay", CLAIM, body=f"{note}\n\n{FIRST.body}", notices=(Notice("update", note),))
+    edition = update(index, compose_digest(index, story), story)
+    assert [line.sentence for line in edition.events[0].updates] == [note]
+    assert headline(edition) == CLAIM
+
+
+def test_a_summary_from_another_story_goes_when_that_gets_a_note(index):
+    other = make_report("port", CLAIM)
+    edition = compose_digest(index, FIRST)
+    summary = CreditedSummary(other.id, other.url, "port", "She launched the fundraiser on Monday.")
+    edition = replace(edition, events=(replace(edition.events[0], summary=summary),))
+    assert update(index, edition, FIRST, other).events[0].summary == summary
+    note = "Editor's note: We are sorry. Ms Merrowick has no ferry, and we were misled by a hoax account."
+    noted = edit(other, body=f"{note}\n\n{other.body}")
+    assert update(index, edition, FIRST, noted).events[0].summary is None
 
 
 def test_a_new_headline_stands_beside_another_later_one_and_leaves_the_subject(index):

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from aggregator.model import Fetch, Notice
 from aggregator.search.ranking.summary import MAX_CHARS, MIN_CHARS, choose_summary
 from tests.support.pages import BODY, PARAGRAPHS, extract_story, make_article
 from tests.support.stories import make_person, make_story
@@ -160,3 +161,11 @@ def test_a_story_about_a_summary_by_a_machine_keeps_its_opening():
     opening = "Zora Quill sued a search engine on Monday because its AI summary had called her the owner of a mill."
     story = make_story("lead", "Zora Quill sues over AI error", f"{opening}\n\n{UNRELATED}")
     assert choose_summary((), story).sentence == opening
+
+
+def test_a_story_with_a_note_gives_a_summary_only_beneath_its_own_headline():
+    other = make_other_story(RELEVANT)
+    notices = (Notice("update", "Editor's note: We are sorry. Ms Quill owns no mill, and we were misled by a hoax."),)
+    noted = replace(other, notices=notices, fetches=(Fetch(other.fetched, other.text_hash, notices),))
+    assert (summarise(PUN, other), summarise(PUN, noted)) == (RELEVANT, None)
+    assert choose_summary((), noted).sentence == RELEVANT
