@@ -19,6 +19,7 @@ from tests.support.past_year import OTHERS, make_event, store, story_id
 from tests.support.stories import make_named_person
 from tests.support.web import API, NOW, get_page, get_text
 
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 YESTERDAY, TODAY, MONTH_AGO = "2026-11-19", "2026-11-20", "2026-10-19"
 DAY, MONTH = f"since={YESTERDAY}&until={YESTERDAY}", f"since={MONTH_AGO}&until={YESTERDAY}"
 DAY_OPTIONS, MONTH_OPTIONS = f"--since {YESTERDAY} --until {YESTERDAY}", f"--since {MONTH_AGO} --until {YESTERDAY}"
