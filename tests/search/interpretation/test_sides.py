@@ -1,5 +1,7 @@
 """The words beside an operator mean what they mean alone."""
 
+from functools import cache
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -51,8 +53,24 @@ def search(index):
 
 @pytest.fixture(scope="module")
 def found(search):
-    """Returns the ids of the matches. A duplicate counts as its original."""
-    return lambda text: {hit.story.duplicate_of or hit.story.id for hit in search(text).response.hits}
+    """Returns the ids of the matches. A duplicate counts as its original. The index never changes, so neither do they."""
+
+    @cache
+    def find_ids(text):
+        return frozenset(hit.story.duplicate_of or hit.story.id for hit in search(text).response.hits)
+
+    return find_ids
+
+
+@pytest.fixture(scope="module")
+def found_as_typed(index):
+    """Returns the ids of the stories that have the words themselves."""
+
+    @cache
+    def find_ids(text):
+        return frozenset(hit.story.id for hit in index.search(Search(Words(text), limit=50)).hits)
+
+    return find_ids
 
 
 def watched(index, text):
@@ -71,8 +89,8 @@ def test_a_side_loses_nothing_beside_one_that_finds_plenty(found, side):
 
 
 @given(st.lists(st.sampled_from(SIDES[:13]), min_size=2, max_size=2))
-def test_a_side_also_finds_its_words_as_they_were_typed(index, found, sides):
-    as_typed = {hit.story.id for side in sides for hit in index.search(Search(Words(side), limit=50)).hits}
+def test_a_side_also_finds_its_words_as_they_were_typed(found, found_as_typed, sides):
+    as_typed = set().union(*map(found_as_typed, sides))
     assert found("({}) OR ({})".format(*sides)) >= as_typed
 
 
