@@ -46,12 +46,14 @@ class Entry:
 class PolledSite:
     """A site's documents, and the page log of its crawls. Paths are relative to HOME, unless they are whole URLs.
 
-    spec: the attributes of the spider. requests, counts: those of the last poll.
+    spec: the attributes of the spider. document_status: that with which it serves each document.
+    requests, counts: those of the last poll.
     """
 
     def __init__(self, index: Index) -> None:
         self.clock = FakeClock()
         self.spec: dict[str, object] = {}
+        self.document_status = 200
         self.records: dict[str, PageRecord] = {}
         self.requests: list[Request] = []
         self.counts = CrawlCounts()
@@ -145,7 +147,7 @@ class PolledSite:
         etag = f'"{zlib.crc32(answer)}"'.encode()
         if request.headers.get("If-None-Match") == etag:
             return Response(url, 304, request=request)
-        return Response(url, 200, {"ETag": etag}, answer, request=request)
+        return Response(url, self.document_status, {"ETag": etag}, answer, request=request)
 
 
 def _as_entries(entries: Sequence[Entry | str]) -> list[Entry]:

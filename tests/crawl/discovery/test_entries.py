@@ -139,6 +139,12 @@ def test_wordpress_api_posts_are_parsed_like_a_feed() -> None:
     assert wordpress.older_page_url(b"", f"{url}?page=2") == f"{url}?page=3"
 
 
+def test_an_edited_wordpress_post_has_a_new_checksum() -> None:
+    posts = [{"link": STORY_URL, "content": {"rendered": text}} for text in ("It is late.", "It has sunk.")]
+    first, edited = wordpress.parse_posts(json.dumps(posts), FEED_URL)
+    assert first.headline.checksum != edited.headline.checksum
+
+
 @fuzz_settings()
 @given(
     st.lists(st.dictionaries(st.sampled_from(["link", "title", "date"]), st.none() | st.text() | st.just(STORY_URL)))

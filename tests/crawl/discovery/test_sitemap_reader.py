@@ -1,6 +1,7 @@
 """Which sitemaps of an index a poll reads."""
 
 from datetime import timedelta
+from string import ascii_lowercase
 
 import pytest
 
@@ -66,4 +67,10 @@ def test_a_poll_reads_as_many_sitemaps_as_the_limit_allows(site):
 def test_a_sitemap_that_redirects_to_a_new_domain_is_followed_there(site):
     site.redirect("/index.xml", "https://moved.example/index.xml")
     site.put_sitemap("https://moved.example/index.xml", Entry("a", folder="https://moved.example/news"))
+    assert site.poll() == {"a"}
+
+
+def test_the_last_of_many_undated_and_unnumbered_sitemaps_is_read(site):
+    site.put_sitemap_index("/index.xml", {f"/{letter}.xml": None for letter in ascii_lowercase})
+    site.put_sitemap("/z.xml", "a")
     assert site.poll() == {"a"}

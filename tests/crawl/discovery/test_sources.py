@@ -124,3 +124,22 @@ def test_a_feed_that_falls_behind_the_others_is_reported(site):
     site.put_feed("/latest.xml", Entry("b", NOON))
     site.poll()
     assert site.state.stale.startswith(f"{HOME}/old.xml has listed no new story since 2026-11-20")
+
+
+def test_a_sitemap_that_has_not_changed_since_the_last_search_can_still_replace_a_dead_feed(site):
+    site.put_feed("/old.xml", Entry("a", NOON))
+    site.put_sitemap("/sitemap.xml", Entry("a", NOON))
+    site.poll()
+    site.put_feed("/old.xml", Entry("b", NOON))
+    site.poll()  # it reads the sitemap to fill the gap
+    site.put("/old.xml", 404)
+    site.poll(after=DAY)
+    assert [source.url for source in site.state.found] == [f"{HOME}/sitemap.xml"]
+
+
+def test_a_source_whose_stories_are_older_than_those_of_a_quiet_feed_does_not_succeed_it(site):
+    site.put_feed("/old.xml", Entry("a", NOON))
+    site.poll()
+    site.put_feed("/feed/", Entry("other", NOON - HOUR / 2))
+    assert site.poll(after=3 * DAY) == set()
+    assert site.state.successor is None
