@@ -107,8 +107,12 @@ def test_an_arrest_that_was_denied_is_not_the_subject(agency, denial, is_one_eve
     assert read_subject(agency) == FERRY_TITLE
 
 
-@pytest.mark.parametrize("place", ["custody", "jail"])
-def test_a_death_in_the_event_of_the_days_arrest_is_the_subject(agency, place):
-    death = make_report("pier", f"{STAR} dies in {place}", NIGHT - HOUR)
-    agency.add_event(make_report("port", f"{STAR} arrested at airport"), death)
-    assert read_subject(agency) == death.title
+@pytest.mark.parametrize(
+    ("later", "is_subject"),
+    [(f"{STAR} falls victim to death hoax", False), (f"Stars pay tribute to {STAR}", True)],
+)
+def test_a_word_of_doubt_keeps_a_death_out_of_the_subject_and_a_tribute_does_not(agency, later, is_subject):
+    death = make_report("port", f"{STAR} {DEATH}", NIGHT - HOUR)
+    agency.add(make_report("quay", FERRY_TITLE))
+    agency.add_event(death, make_report("pier", later, NIGHT + HOUR))
+    assert read_subject(agency) == (death.title if is_subject else FERRY_TITLE)

@@ -8,6 +8,7 @@ from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Story
 from aggregator.people.whose_news import share_people
 from aggregator.search.headlines.news import is_major_news
+from aggregator.search.headlines.wording import has_wording
 from aggregator.search.turns import may_turn
 
 
@@ -18,14 +19,14 @@ def list_major_news(
 
     Since midnight, only the person's own news counts. On the digest's days, so does that of whomever a story is about.
 
-    overnight: the stories since midnight. What one of them may take back is left out, except a death. A remark such
-    as "I can't believe it" must not cost that the subject, and `find_caveats` finds any doubt about it.
+    overnight: the stories since midnight. News of the night that one of them may take back is left out.
     """
     for entry in line.since_midnight:
         story = stories.get(entry.id)
         if story is None or not (gravity := rate_own_news(story, [line.person])):
             continue
-        if gravity == Gravity.DEATH or not any(_may_take_back(other, story) for other in overnight):
+        may_take_back = _may_deny_death if gravity == Gravity.DEATH else _may_take_back
+        if not any(may_take_back(other, story) for other in overnight if other.id != story.id):
             yield MajorNews(entry.id, gravity)
     for id in dict.fromkeys(entry.id for entry in (*line.standing_entries, *line.standing_clips)):
         story = stories.get(id)
@@ -45,7 +46,12 @@ def _may_take_back(other: Story, story: Story) -> bool:
     """Return whether another story on the same matter denies or negates anything that this one doesn't."""
     has_same_topic = share_people(other, story) and not set(other.happenings).isdisjoint(story.happenings)
     is_same_matter = other.event_id == story.event_id or has_same_topic
-    return other.id != story.id and is_same_matter and may_turn(other, [story], any_negation=True)
+    return is_same_matter and may_turn(other, [story], any_negation=True)
+
+
+def _may_deny_death(other: Story, death: Story) -> bool:
+    """Return whether another headline on the person has a word such as "hoax". Tributes have a "not" too often."""
+    return share_people(other, death) and has_wording(other.title, "doubted death")
 
 
 def _rate_news(story: Story, ids: Collection[str]) -> Gravity:
