@@ -1,7 +1,7 @@
 """Reads the stories that `find_caveats` needs and that a view doesn't have."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from math import inf
@@ -22,6 +22,8 @@ MAX_LATER_STORIES = 60  # the same for later stories, and for those that have th
 MIN_EVENT_STORIES = 6  # of each kind, for an event that others have crowded out
 MAX_SMALL_EVENT = 6  # stories; reading so few costs less than searching among them
 MAX_EVENTS = 50  # in one search, because a server limits the clauses of a query
+
+_SearchPlan = tuple[Callable[[Sequence[Story]], Search], Sequence[Story]]  # builds a search, and the leads to pass it
 
 
 def read_caveats(
@@ -98,7 +100,7 @@ def read_past_caveats(reader: AftermathReader, shown: Sequence[Story]) -> dict[s
 def read_follow_ups(index: Index, shown: Sequence[Story]) -> dict[str, list[Story]]:
     """Return the denials, retracted stories, possible outcomes and latest stories of these stories' events, by id.
 
-    They are in order of publication. This takes one request, and a second if busy events crowd out the others.
+    They are in order of publication. This takes one request, and up to three if busy events crowd out the others.
     """
     return _search_events(index, shown, only_denials=False)
 
@@ -145,14 +147,27 @@ def _search_events(index: Index, shown: Sequence[Story], *, only_denials: bool) 
     shared = [build(batch) for build, batch in plans]
 
     stories: list[Story] = []
-    repeats: list[Search] = []
+    repeats: list[_SearchPlan] = []
     for (build, batch), search, results in zip(plans, shared, run_searches(index, shared), strict=True):
         stories += results
-        if len(results) == search.limit:
-            repeats += [replace(build([lead]), limit=MIN_EVENT_STORIES) for lead in _find_crowded_out(batch, results)]
-    for results in run_searches(index, repeats):
-        stories += results
-    return _group_with_retracted(stories)
+        if crowded_out := _find_crowded_out(batch, search, results):
+            repeats.append((build, crowded_out))
+    return _group_with_retracted([*stories, *_read_crowded_out(index, repeats)])
+
+
+def _read_crowded_out(index: Index, plans: Sequence[_SearchPlan]) -> list[Story]:
+    """Return the first MIN_EVENT_STORIES hits of each plan's search in each of its events.
+
+    Most of these events are small, so they share a search. Only one that is crowded out again gets its own.
+    """
+    shared = [replace(build(leads), limit=MIN_EVENT_STORIES * len(leads)) for build, leads in plans]
+    stories: list[Story] = []
+    singles: list[Search] = []
+    for (build, leads), search, results in zip(plans, shared, run_searches(index, shared), strict=True):
+        stories += [*hits[:MIN_EVENT_STORIES] for hits in group_by_event(results).values()]
+        crowded_out = _find_crowded_out(leads, search, results)
+        singles += [replace(build([lead]), limit=MIN_EVENT_STORIES) for lead in crowded_out]
+    return stories + [*results for results in run_searches(index, singles)]
 
 
 def _group_with_retracted(stories: Sequence[Story]) -> dict[str, list[Story]]:
@@ -161,7 +176,10 @@ def _group_with_retracted(stories: Sequence[Story]) -> dict[str, list[Story]]:
     return group_by_event(sorted(by_id.values(), key=lambda story: (story.time, story.id)))
 
 
-def _find_crowded_out(leads: Sequence[Story], results: Sequence[Story]) -> list[Story]:
+def _find_crowded_out(leads: Sequence[Story], search: Search, results: Sequence[Story]) -> list[Story]:
+    """Return the leads whose events may have got too few of a search's results, because it has reached its limit."""
+    if len(results) < search.limit:
+        return []
     counts = Counter(story.event_id for story in results)
     return [lead for lead in leads if counts[lead.event_id] < MIN_EVENT_STORIES]
 

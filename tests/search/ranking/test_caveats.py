@@ -1,11 +1,17 @@
 """Which caveats a headline gets, and that reading finds them."""
 
 from datetime import date
+from unittest.mock import Mock
 
 import pytest
 
 from aggregator.claims.stage import label_claim
-from aggregator.search.ranking.caveat_reading import MAX_LATER_STORIES, read_caveats_by_id
+from aggregator.search.ranking.caveat_reading import (
+    MAX_LATER_STORIES,
+    MIN_EVENT_STORIES,
+    read_caveats_by_id,
+    read_follow_ups,
+)
 from tests.support.past_year import CANCELLED, CHARGE, DIVORCE, HER, HIM, OTHERS, TOUR, make_event, story_id
 
 DEATH, ALIVE = f"{HIM} dies at 61 in boat accident", f"{HIM} is alive, says his agent"
@@ -121,6 +127,33 @@ def test_a_busy_event_crowds_out_neither_its_own_outcome_nor_that_of_another(ind
     index.refresh()
     caveats = read_caveats_by_id(index, [story_id(DEATH), story_id(DATING)])
     assert [quote.text for found in caveats.values() for quote in found.quotes] == [ALIVE, ENGAGED]
+
+
+def store_events(index, later_stories):
+    """Store an event for each number of later stories, the newest event first. Return the first story of each."""
+    leads, later = [], []
+    for number, count in enumerate(later_stories):
+        title = f"{HER} opens shop {number}"
+        leads += make_event("2025-03-01", title)
+        later += make_event(str(date(2025, 3, 28 - 2 * number)), f"{title} in pictures", count, event=title)
+    index.load([*leads, *later])
+    index.refresh()
+    return leads
+
+
+def test_each_event_that_is_crowded_out_gets_its_latest_stories(index):
+    leads = store_events(index, [MAX_LATER_STORIES, 4 * MIN_EVENT_STORIES, MIN_EVENT_STORIES + 1, 2])
+    events = read_follow_ups(index, leads)
+    sizes = [len(events[lead.event_id]) for lead in leads]
+    assert sizes == [MAX_LATER_STORIES, MIN_EVENT_STORIES, MIN_EVENT_STORIES, 2]
+
+
+def test_small_events_that_are_crowded_out_share_one_search(index, monkeypatch):
+    leads = store_events(index, [MAX_LATER_STORIES, 1, 2, 3, 4])
+    search = Mock(wraps=index.search)
+    monkeypatch.setattr(index, "search", search)
+    read_follow_ups(index, leads)
+    assert len({call.args[0] for call in search.call_args_list}) == 4  # for denials, outcomes, later stories, and that
 
 
 @pytest.mark.parametrize(
