@@ -72,7 +72,7 @@ def load_front_page(
         cards = tuple(outlet_filter.filter_card(card) or card for card in cards)
     else:
         cards = outlet_filter.filter_cards(cards)
-    lines = outlet_filter.filter_lines(event_lines(context, line_ids, leads).values())
+    lines = outlet_filter.filter_lines(event_lines(context, line_ids, leads, with_caveats=not events.is_long).values())
     if events.is_long:
         cards, lines = add_past_caveats(context, cards, lines.values(), reader.hidden)
 
