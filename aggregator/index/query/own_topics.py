@@ -14,6 +14,7 @@ from aggregator.index.query.nodes import (
     Or,
     Preferring,
     Weighted,
+    all_leaves,
     all_of,
     any_of,
     map_children,
@@ -41,6 +42,8 @@ def bind_topics(node: Node) -> Node:
 
     An alternative never takes a match away: `A OR B` finds all that `B` finds, in the place of a topic or of a person.
     """
+    if not any(map(_is_topic, all_leaves(node))):
+        return node
     return _bind(node, _Owners())
 
 

@@ -16,6 +16,8 @@ from aggregator.index.query.abbreviations import respell_phrase, respell_with_ne
 from aggregator.index.query.analysis import STOP_WORDS, normalize_word, split_words, stem, stems, tokens, words
 from aggregator.index.query.nodes import (
     Best,
+    Between,
+    Exact,
     FixedWords,
     Node,
     Or,
@@ -81,7 +83,7 @@ class _Speller:
         self._remaining_sense_forms = MAX_SENSE_FORMS
 
     def rewrite(self, node: Node, depth: int = 0) -> Node:
-        if depth > MAX_DEPTH:
+        if depth > MAX_DEPTH or isinstance(node, Exact | Between):
             return node
         if isinstance(node, FixedWords):
             node = Or(node.parts)  # its spellings depend on the rest of this query
