@@ -1,5 +1,6 @@
 """Suggests a known person for an unknown name: a misspelling, another form of the first name, or a married name."""
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 
 from rapidfuzz import fuzz, process
@@ -23,10 +24,21 @@ class SimilarNames:
     def __init__(self, gazetteer: Gazetteer) -> None:
         self._gazetteer = gazetteer
         self._names = [name for name in gazetteer.ids_by_name if " " in name]
+        self._lines = "\n".join(("", *self._names, ""))
+        self._by_first_word: dict[str, list[str]] = defaultdict(list)
+        for name in self._names:
+            self._by_first_word[name.partition(" ")[0]].append(name)
+        self._first_words = list(self._by_first_word)
 
     def guess(self, name: str) -> Guess | None:
         """Return a guess at the known person that the name probably refers to, or None."""
         query = key(name[:MAX_NAME_CHARS])
+        by_parts = self._guess_from_name_parts(given_name(query), surname(query))
+        return self._guess_misspelling(query) or next(by_parts, None)
+
+    def _guess_misspelling(self, query: str) -> Guess | None:
+        if not self._has_similar_name(query):
+            return None
         similar = process.extract(
             query, self._names, scorer=fuzz.ratio, limit=MAX_CANDIDATES, score_cutoff=MIN_SIMILARITY
         )
@@ -35,7 +47,15 @@ class SimilarNames:
                 is_own_name = known_name in (key(alias.text) for alias in self._gazetteer.entries[slug].aliases)
                 if is_own_name and _all_words_are_similar(query, known_name):  # not that of a couple or a group
                     return Guess(slug, f"like {known_name!r}")
-        return next(self._guess_from_name_parts(given_name(query), surname(query)), None)
+        return None
+
+    def _has_similar_name(self, query: str) -> bool:
+        """Return whether any name is similar in all words. Few are, and the first word rules most out quickly."""
+        first_word = query.partition(" ")[0]
+        words = process.extract(
+            first_word, self._first_words, scorer=fuzz.ratio, limit=None, score_cutoff=MIN_SIMILARITY
+        )
+        return any(_all_words_are_similar(query, name) for word, _, _ in words for name in self._by_first_word[word])
 
     def _guess_from_name_parts(self, first_name: str, last_name: str) -> Iterator[Guess]:
         """Yield guesses at known people who share the surname or the first name.
@@ -59,8 +79,15 @@ class SimilarNames:
 
         A scan is faster than splitting all names, because only a few guesses follow each change of the gazetteer.
         """
-        slugs = (slug for name in self._names if part in name for slug in self._gazetteer.ids_by_name[name])
+        slugs = (slug for name in self._find_names(part) for slug in self._gazetteer.ids_by_name[name])
         return [slug for slug in slugs if get_part(self._gazetteer.outlines[slug].names[0]) == part]
+
+    def _find_names(self, part: str) -> Iterator[str]:
+        """Yield the names that contain a text. To search them as one string takes a third of the time of a loop."""
+        end = 0
+        while (position := self._lines.find(part, end)) >= 0:
+            start, end = self._lines.rindex("\n", 0, position) + 1, self._lines.index("\n", position)
+            yield self._lines[start:end]
 
 
 def _all_words_are_similar(name: str, other: str) -> bool:
