@@ -1,5 +1,6 @@
 """The opening of a story: enough to decide whether to read it, never the whole text."""
 
+from functools import lru_cache
 from itertools import dropwhile, islice
 
 from aggregator.clusters.openings import skip_front_matter
@@ -9,8 +10,10 @@ from aggregator.utils.sentences import iter_spans, split_sentences
 MAX_SENTENCES = 2
 MAX_CHARS = 320  # two long sentences
 MAX_SHARE = 0.5  # of the words of the body
+CACHE_SIZE = 256  # stories; today's digest is composed again whenever one arrives
 
 
+@lru_cache(maxsize=CACHE_SIZE)
 def excerpt(body: str, title: str = "") -> str:
     """Return the first sentences of a story on one line.
 

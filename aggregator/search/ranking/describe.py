@@ -126,8 +126,9 @@ def _choose_by_headlines(stories: Sequence[Member], language: str | None) -> Mem
         is_readable = language is not None and story.language == language
         return is_available, is_readable, languages[story.language], not story.is_promotion, not story.is_copy
 
-    best = max(map(preference, stories))
-    candidates = [story for story in stories if preference(story) == best]
+    preferences = list(map(preference, stories))
+    best = max(preferences)
+    candidates = [story for story, value in zip(stories, preferences, strict=True) if value == best]
     if len(candidates) == 1:
         return candidates[0]
     candidates = _about_main_people(candidates)

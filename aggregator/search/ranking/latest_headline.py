@@ -16,7 +16,8 @@ def find_latest(shown: Story, stories: Sequence[Story], zone: ZoneInfo, main_id:
     stories: those that may be quoted, in order of publication. zone, main_id: see `find_caveats`.
     """
     event = [story for story in stories if story.event_id == shown.event_id]
-    later = [story for story in event if story.time > shown.time and not _turns_to_others(story, shown)]
+    named = list_headline_people(shown)
+    later = [story for story in event if story.time > shown.time and not _turns_to_others(story, shown, named)]
     return choose_later_story(shown, later, zone) or _find_main_turn(shown, event, later, main_id)
 
 
@@ -37,8 +38,7 @@ def _find_main_turn(shown: Story, event: Sequence[Story], later: Sequence[Story]
     return main if main.id in turn_ids else None
 
 
-def _turns_to_others(later: Story, shown: Story) -> bool:
-    """Return whether a headline names new people in place of the one with whom *shown* begins."""
-    named = list_headline_people(shown)
+def _turns_to_others(later: Story, shown: Story, named: Sequence[str]) -> bool:
+    """Return whether a headline names new people in place of the first of those who are *named* by *shown*."""
     later_named = set(list_headline_people(later))
     return later_named.isdisjoint(named[:1]) and bool(later_named.difference(named, shown.subject_ids))

@@ -2,8 +2,9 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
+from functools import lru_cache
 
-from aggregator.clusters.words import is_negated, negated_words, stems
+from aggregator.clusters.words import CACHE_SIZE, is_negated, negated_words, stems
 from aggregator.happenings.detect import detect_happenings, with_english_topics
 from aggregator.model import Story
 from aggregator.search.headlines.member import Member
@@ -42,7 +43,8 @@ def negates(title: str, other: str) -> bool:
     has_other_verb = len(following) > 1 and following <= stems(other) and len(stems(other) - stems(title)) <= 1
     if stems(words[0]) <= stems(other) or has_other_verb:
         return True
-    return any(kind in detect_happenings(other) for kind in detect_happenings(words[0]))
+    kinds = _detect_in_word(words[0])
+    return bool(kinds) and not set(kinds).isdisjoint(detect_happenings(other))
 
 
 def reverses(later: Member | Story, earlier: Member | Story) -> bool:
@@ -51,8 +53,10 @@ def reverses(later: Member | Story, earlier: Member | Story) -> bool:
         is_opposite = has_wording(later.title, "confirmation") and not is_reversal(later.title)
     else:
         is_opposite = takes_back(later.title, [earlier.title])
+    if not is_opposite:
+        return False
     is_same_matter = restates(later, [earlier]) or not _english_topics(later).isdisjoint(_english_topics(earlier))
-    return is_opposite and (is_same_matter or negates(later.title, earlier.title))
+    return is_same_matter or negates(later.title, earlier.title)
 
 
 def is_reversal(title: str) -> bool:
@@ -65,6 +69,12 @@ def restates(story: Member | Story, earlier: Sequence[Member | Story]) -> bool:
     names = (*(person.name for person in story.people), *(mention.text for mention in story.mentions))
     words = stems(story.title) - stems(" ".join(dict.fromkeys(names)))
     return any(2 * sum(word in stems(other.title) for other in earlier) > len(earlier) for word in words)
+
+
+@lru_cache(maxsize=CACHE_SIZE)
+def _detect_in_word(word: str) -> tuple[str, ...]:
+    """Return the happenings that a word names. A negated word is compared with each headline of its event."""
+    return detect_happenings(word)
 
 
 def _english_topics(story: Member | Story) -> set[str]:

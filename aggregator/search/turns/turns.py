@@ -6,10 +6,10 @@ A page passes the headline that it shows, a watch what it has sent, and a digest
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import lru_cache, partial
 from typing import Literal
 
-from aggregator.clusters.words import is_negated
+from aggregator.clusters.words import CACHE_SIZE, is_negated
 from aggregator.happenings.detect import detect_in_language, with_english_topics
 from aggregator.happenings.news import title_mentions
 from aggregator.model import Story
@@ -33,10 +33,10 @@ from aggregator.search.turns.undoing import (
 )
 
 TurnKind = Literal["taken back", "confirmed", "settled", "come true"]
-_TURN_WORDINGS: Sequence[Wording] = (
+_TURN_WORDINGS: tuple[Wording, ...] = (
     "settlement", "win", "no charge", "rescue", "negation", "cancellation", "confirmation",
 )  # fmt: skip
-_TAKING_BACK: Sequence[Wording] = ("reversal", "denial", "negation", "no charge")
+_TAKING_BACK: tuple[Wording, ...] = ("reversal", "denial", "negation", "no charge")
 _ENDING: Sequence[Wording] = ("settlement", "rescue")
 
 
@@ -96,7 +96,9 @@ def may_turn(story: Story, known: Sequence[Story] = (), *, any_negation: bool = 
         return bool(_list_signs(story, _TAKING_BACK, any_negation=any_negation))
     list_signs = partial(_list_signs, wordings=(*_TAKING_BACK, *_ENDING), any_negation=any_negation)
     signs = list_signs(story)
-    return any(signs - list_signs(other) or _may_answer(story, other) for other in known)
+    if signs and any(signs - list_signs(other) for other in known):
+        return True
+    return any(_may_answer(story, other) for other in known)
 
 
 def classify_turn(later: Story, shown: Story, earlier: Sequence[Story] = ()) -> TurnKind | None:
@@ -145,12 +147,18 @@ def _has_turn_words(story: Story) -> bool:
     """Return False for a headline that lacks the words of every rule. That spares most stories all comparisons."""
     if not DISTINCT_HAPPENINGS.isdisjoint(story.happenings):
         return True
-    return any(has_wording(story.title, wording) for wording in _TURN_WORDINGS) or bool(find_survivors(story))
+    return bool(_list_wordings(story.title, _TURN_WORDINGS) or find_survivors(story))
 
 
-def _list_signs(story: Story, wordings: Iterable[Wording], *, any_negation: bool) -> set[str]:
+@lru_cache(maxsize=CACHE_SIZE)
+def _list_wordings(title: str, wordings: tuple[Wording, ...]) -> tuple[Wording, ...]:
+    """Return those of the wordings that a headline has."""
+    return tuple(wording for wording in wordings if has_wording(title, wording))
+
+
+def _list_signs(story: Story, wordings: tuple[Wording, ...], *, any_negation: bool) -> set[str]:
     """Return the kinds of words in a headline that may take something back."""
-    signs: set[str] = {wording for wording in wordings if has_wording(story.title, wording)}
+    signs: set[str] = set(_list_wordings(story.title, wordings))
     if find_survivors(story):
         signs.add("survival")
     if any_negation and is_negated(story.title):

@@ -92,9 +92,10 @@ def confirms_after_all(later: Story, reversal: Story) -> bool:
     """
     if later.time <= reversal.time or GRAVE_HAPPENINGS.isdisjoint(later.happenings):
         return False
+    if not refutes_grave_news(reversal, later):
+        return False
     is_new_report = later.time - reversal.time >= PAUSE and not later.duplicate_of
-    is_stated = confirms_death(later) or states_charge(later) or (is_new_report and states_death(later))
-    return is_stated and refutes_grave_news(reversal, later)
+    return confirms_death(later) or states_charge(later) or (is_new_report and states_death(later))
 
 
 def reports_win(later: Story, shown: Story) -> bool:
