@@ -15,6 +15,7 @@ from scrapy import Request
 from scrapy.http import Response
 
 from aggregator.config import Config
+from aggregator.crawl.discovery.recorder import DiscoveredStory
 from aggregator.crawl.discovery.site import Site
 from aggregator.crawl.discovery.sources import Discovery
 from aggregator.crawl.discovery.state import DiscoveryState
@@ -47,16 +48,19 @@ class PolledSite:
     """A site's documents, and the page log of its crawls. Paths are relative to HOME, unless they are whole URLs.
 
     spec: the attributes of the spider. document_status: that with which it serves each document.
-    requests, counts: those of the last poll.
+    is_out_of_time: a long Crawl-delay leaves a crawl no time for pages after its poll.
+    requests, counts, found: those of the last poll.
     """
 
     def __init__(self, index: Index) -> None:
         self.clock = FakeClock()
         self.spec: dict[str, object] = {}
         self.document_status = 200
+        self.is_out_of_time = False
         self.records: dict[str, PageRecord] = {}
         self.requests: list[Request] = []
         self.counts = CrawlCounts()
+        self.found: dict[str, DiscoveredStory] = {}
         self._index = index
         self._config = Config.load()
         self._answers: dict[str, bytes | int | Exception] = {}
@@ -101,7 +105,9 @@ class PolledSite:
         self.counts = CrawlCounts()
         spider = self._make_spider()
         with time_machine.travel(self.clock(), tick=False):
-            asyncio.run(Discovery(spider, self._make_run(again=again), unconditional=again).discover())
+            discovery = Discovery(spider, self._make_run(again=again), unconditional=again)
+            asyncio.run(discovery.discover())
+        self.found = discovery.found
         due_urls = [url for url, record in self.records.items() if record.next_due == self.clock()]
         return {url.rpartition(STORY_PREFIX)[2] for url in due_urls}
 
@@ -122,7 +128,7 @@ class PolledSite:
         return spider
 
     def _make_run(self, *, again: bool) -> Mock:
-        """Return the parts of a `Run` that discovery uses. No page of it waits for its turn."""
+        """Return the parts of a `Run` that discovery uses."""
 
         async def get_records(urls: Sequence[str]) -> dict[str, PageRecord]:
             return {url: self.records[url] for url in urls if url in self.records}
@@ -130,9 +136,13 @@ class PolledSite:
         async def write_record(record: PageRecord) -> None:
             self.records[record.url] = record
 
+        async def due(site: str, limit: int) -> list[PageRecord]:
+            return [record for record in self.records.values() if record.next_due][:limit]
+
         run = Mock(index=self._index, error=None, again=again, get_records=get_records, write_record=write_record)
+        run.due = due
         run.counts_for = {"news": self.counts}.get
-        run.is_out_of_time.return_value = False
+        run.is_out_of_time.return_value = self.is_out_of_time
         run.takedown_gate.takedowns = TakedownCache(self._index)
         return run
 

@@ -54,6 +54,8 @@ def test_the_new_url_of_a_feed_is_read_although_the_old_one_never_changes(site):
 def test_an_old_date_that_all_entries_share_is_ignored(site):
     site.put_feed("/rss.xml", Entry("a", LAST_YEAR), Entry("b", LAST_YEAR))
     assert site.poll() == {"a", "b"}
+    headline = site.found[Entry("a").url].link.headline
+    assert (headline.title, headline.published) == (Entry("a").title, None)
 
 
 def test_an_entry_with_an_old_date_is_fetched_only_if_it_is_new_in_the_feed(site):

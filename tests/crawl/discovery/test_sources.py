@@ -143,3 +143,12 @@ def test_a_source_whose_stories_are_older_than_those_of_a_quiet_feed_does_not_su
     site.put_feed("/feed/", Entry("other", NOON - HOUR / 2))
     assert site.poll(after=3 * DAY) == set()
     assert site.state.successor is None
+
+
+def test_after_a_poll_that_left_no_time_for_pages_one_crawl_skips_the_sources(site):
+    site.put_feed("/old.xml", "a")
+    site.is_out_of_time = True
+    site.poll()
+    site.put_feed("/old.xml", "b", "a")
+    assert site.poll() == set()
+    assert site.poll() == {"b"}
