@@ -53,7 +53,7 @@ def search(index):
 
 @pytest.fixture(scope="module")
 def found(search):
-    """Returns the ids of the matches. A duplicate counts as its original. The index never changes, so neither do they."""
+    """Returns the ids of the matches. A duplicate counts as its original. The index never changes."""
 
     @cache
     def find_ids(text):
