@@ -35,6 +35,19 @@ from tests.support.waiting import WAIT_LIMIT_S
 ROOT = Path(__file__).parents[2]
 PRELOADED_PACKAGES = ("cli", "fetch", "index", "pipeline", "search", "reading", "spiders", "crawl")  # 1.4 s of CPU
 EXTRA_MODULES = ("aggregator.fetch.browser.", "aggregator.index.elastic.opensearch")  # they need optional libraries
+LIBRARY_MODULES = (  # Scrapy imports these only when a crawl starts; none of them installs Twisted's reactor
+    "scrapy.cmdline",
+    "scrapy.commands.check",
+    "scrapy.downloadermiddlewares.httpcache",
+    "scrapy.downloadermiddlewares.httpcompression",
+    "scrapy.downloadermiddlewares.redirect",
+    "scrapy.downloadermiddlewares.robotstxt",
+    "scrapy.extensions.feedexport",
+    "scrapy.pqueues",
+    "scrapy.spidermiddlewares.referer",
+    "scrapy.squeues",
+    "twisted.web.client",
+)
 PROJECT_MODULES = ("settings", "pipelines", "aggregator.pipeline.workers.preload")  # differ between commands
 WORKER_COMMANDS = ("archive", "replay", "read", "demo")  # commands that start their workers with a fork server
 SOCKET_VARIABLE = "FORKED_ADDRESS"  # the environment variable with the server's socket
@@ -186,11 +199,7 @@ _open_files: set[int] = set()  # descriptors that the imports left open, such as
 def serve(listener: socket.socket) -> None:
     """Import the program, and start a command for each request. Returns in the process of a command."""
     atexit.register(_exit_immediately)  # it is called last, because it is registered first
-    for package in PRELOADED_PACKAGES:
-        for module in walk_packages(import_module(f"aggregator.{package}").__path__, f"aggregator.{package}."):
-            if not module.name.startswith(EXTRA_MODULES):
-                import_module(module.name)
-    import_module("trafilatura").extract("<html><p>Too short.</p></html>")  # its fallback loads 100 stop word lists
+    _load_program()
     for name in [name for name in sys.modules if name in PROJECT_MODULES or name.partition(".")[0] in PROJECT_MODULES]:
         del sys.modules[name]
     _open_files.update(number for number in range(3, FIRST_FREE_FD) if os.path.isfile(number))
@@ -207,6 +216,19 @@ def serve(listener: socket.socket) -> None:
                 pass
     rmtree(Path(listener.getsockname()).parent)
     return None
+
+
+def _load_program() -> None:
+    """Import the modules and build the tables that each command, or each of its workers, would otherwise load."""
+    for package in PRELOADED_PACKAGES:
+        for module in walk_packages(import_module(f"aggregator.{package}").__path__, f"aggregator.{package}."):
+            if not module.name.startswith(EXTRA_MODULES):
+                import_module(module.name)
+    for name in LIBRARY_MODULES:
+        import_module(name)
+    import_module("trafilatura").extract("<html><p>Too short.</p></html>")  # its fallback loads 100 stop word lists
+    warming = import_module("aggregator.pipeline.workers.warm_up")
+    warming.warm_up_rare_cases(warming.warm_up())
 
 
 def _run_and_report(client: socket.socket) -> None:
