@@ -68,13 +68,13 @@ def assert_suggested_commands_work(output: str) -> None:
 def test_an_old_demo_says_how_to_get_current_news(tmp_path: Path) -> None:
     folder, port = tmp_path / "demo", find_free_ports(4)
     project.DemoProject.at(folder, port, datetime.now(UTC) - timedelta(days=3))
-    result = run_demo(folder, "--port", str(port))
+    result = run_in_subprocess(ROOT, "demo", str(folder), "--port", str(port))
     assert f"demo {folder} --fresh" in result.stderr
     assert "](http://127.0.0.1:" in result.stdout.partition("# Celebrity digest")[2]
 
 
 def test_port_0_lets_the_demo_choose_free_ports(tmp_path: Path) -> None:
-    result = run_demo(tmp_path / "demo", "--port", "0")
+    result = run_in_subprocess(ROOT, "demo", str(tmp_path / "demo"), "--port", "0")
     assert result.returncode == 0, result.stderr
     _, _, fetched, *_ = parse_totals(result.stderr)
     assert fetched > 40
