@@ -48,8 +48,15 @@ def server(project):
         yield server
 
 
+def is_server(process):
+    try:
+        return "fork_server" in " ".join(process.cmdline())
+    except psutil.NoSuchProcess:  # a child of an earlier test has ended since it was listed, or is a zombie
+        return False
+
+
 def find_server_process():
-    [process] = [child for child in psutil.Process().children() if "fork_server" in " ".join(child.cmdline())]
+    [process] = filter(is_server, psutil.Process().children())
     return process
 
 
