@@ -49,8 +49,14 @@ _OPENSEARCH_JVM_OPTIONS = f"""-Djava.io.tmpdir=${{OPENSEARCH_TMPDIR}}
 # These roughly halve the CPU time of a start.
 _FAST_START_OPTIONS = (
     "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC -XX:-AlwaysPreTouch "
-    "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+    "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "
+    # With the defaults, loading classes and compiling methods each cause full collections.
+    "-XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m "
+    # Less memory is touched, and in larger pages. Only a JVM for Linux knows the last option.
+    "-Xmn96m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"
 )
+# The serial collector leaves garbage until the heap is full, at which the server would begin to refuse requests.
+_FAST_START_SETTINGS = {"indices.breaker.total.use_real_memory": "false"}
 # Stops the server when its standard input is closed, which happens however this process ends.
 _STOP_WITH_PARENT = ("sh", "-c", '"$0" "$@" & read -r _; kill $!; wait $!')
 
@@ -133,7 +139,8 @@ def start(
     home, java = fetch(distribution), find_java_home()
     user = _ordinary_user()
     port = port or _free_port()
-    _configure(distribution, home, folder, security, {"http.port": str(port), **(settings or {})})
+    overrides = {"http.port": str(port), **({} if lasting else _FAST_START_SETTINGS), **(settings or {})}
+    _configure(distribution, home, folder, security, overrides)
     for path in (folder, *folder.rglob("*")):
         if user:
             shutil.chown(path, user, user)
@@ -177,7 +184,7 @@ def is_running(pid: int) -> bool:
 def is_healthy(url: str, security: SecuritySettings | None = None) -> bool:
     """Return whether the server is up and has all its primary shards."""
     request = urllib.request.Request(f"{url}/_cluster/health?wait_for_status=yellow&timeout=2s")
-    context = None
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # the default one would load all authorities at each poll
     if security:
         request.add_header("Authorization", security.authorization)
         context = ssl.create_default_context(cafile=security.ca)
