@@ -21,7 +21,8 @@ def test_a_retracted_story_keeps_its_text_and_the_notice(paragraphs, head):
 @pytest.mark.parametrize(
     ("sentence", "kinds"),
     [
-        ("This story was withdrawn by the agency.", ["retraction"]),
+        ("This story was withdrawn on Monday.", ["retraction"]),
+        ("This story was withdrawn by the agency.", []),  # inside a paragraph, this may tell of the agency's report
         ("This story was not retracted.", []),
         ("This story was temporarily withdrawn.", []),
         ("This story was withdrawn from a contest.", []),
