@@ -170,8 +170,8 @@ def test_a_replay_knows_which_posts_were_listed_at_once_in_any_order_of_the_arch
     history.crawl()
     read_records = runs.read_records
 
-    def read_latest_first(*arguments):
-        return iter(sorted(read_records(*arguments), key=lambda record: record.page.fetched, reverse=True))
+    def read_latest_first(path, **options):
+        return iter(sorted(read_records(path, **options), key=lambda record: record.page.fetched, reverse=True))
 
     monkeypatch.setattr(runs, "read_records", read_latest_first)
     history.rebuild()
