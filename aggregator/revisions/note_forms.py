@@ -60,10 +60,9 @@ def is_editors_label(line: str) -> bool:
 
 
 def is_harmless(paragraph: str, outlet: str | None) -> bool:
-    """Return whether a note casts no doubt on the headline: it only adds news, says so, or is a standard advisory."""
+    """Return whether a note casts no doubt on the headline: it only adds news, or says that news was added."""
     statements = list_statements(paragraph, outlet)
-    wording = "<only updated>" if admits_fault(paragraph, outlet) else "(?:<only updated>|<advisory>)"
-    others = [sentence for sentence in statements if not says(sentence, wording)]
+    others = [sentence for sentence in statements if not says(sentence, "<only updated>")]
     if any(map(_is_about_article, others)):
         return False
     return not others or says(others[0], r"^\W*<update label>")

@@ -89,6 +89,7 @@ NON_NOTICES = (
     "A gossip site had her down as broke last year. This story was later retracted.",
     "According to the Courier, she had sunk a yacht. This story has since been retracted.",
     "This story was quickly withdrawn after lawyers wrote to the paper.",
+    "In March, the Sunday Clarion called her a thief on its front page. This story has since been retracted.",
     "This story concerns an offer made in May and has since been withdrawn.",
     "Editor's note: Sign up for our newsletter.",
     "Editor's note: This story contains spoilers.",
@@ -245,3 +246,21 @@ def test_a_label_on_a_line_of_its_own_is_joined_with_its_note() -> None:
 def test_an_apology_in_the_middle_of_a_story_is_no_notice() -> None:
     body = [*STORY[:2], "We published our book in May. We apologise to our fans.", *STORY[2:]]
     assert find_notices(body, body=body) == ()
+
+
+@pytest.mark.parametrize(
+    ("above", "sentence", "kinds"),
+    [
+        ("The Clarion said that she had stolen a boat.", "This story was later retracted.", []),
+        ("She went to court.", "The case concerns a Clarion story about her. This story was retracted in April.", []),
+        ("She sued the Clarion over a front-page article.", "This article was later withdrawn.", []),
+        (
+            "The boat cost nine thousand crowns, according to a friend.",
+            "This article did not meet our editorial standards and has been retracted.",
+            ["retraction"],
+        ),
+    ],
+)
+def test_a_plain_retraction_gives_no_mark_if_it_may_refer_to_an_earlier_report(above, sentence, kinds) -> None:
+    body = [*STORY[:2], above, sentence, *STORY[2:]]
+    assert [notice.kind for notice in find_notices(body, body=body)] == kinds

@@ -201,7 +201,7 @@ def test_a_note_about_the_article_comes_before_later_updates():
         ("Update: This story no longer names the buyer.", True),
         ("Editor's note: Ms Merrowick is alive and well.", True),
         ("Editor's note: This story contains false claims of abuse.", True),
-        *((advisory, False) for advisory in ADVISORIES),
+        ("Editor's note: This story describes an assault that police now say never took place.", True),
         (UPDATE, False),
         ("This story has been updated with a statement.", False),
     ],
@@ -265,8 +265,17 @@ def test_a_wall_is_no_note_and_replaces_no_text(wall, kept):
         assert (story.body, story.edits, find_notes(story)) == ("\n\n".join(STORY), (), [])
 
 
-def test_a_labelled_notice_of_the_site_that_has_nothing_of_the_story_is_a_wall():
-    story = edit(["To our readers: We are moving to a new home. Everything will be back on Monday."])
+@pytest.mark.parametrize(
+    "notice",
+    [
+        "To our readers: We are moving to a new home. Everything will be back on Monday.",
+        "To our readers: We are carrying out maintenance. We will be back shortly. Thank you for your patience.",
+        "To our readers: Our website is being upgraded this weekend. Normal service resumes on Monday.",
+        "A note to our readers: Glint has ceased publication. Thank you for twelve wonderful years.",
+    ],
+)
+def test_a_labelled_notice_of_the_site_that_has_nothing_of_the_story_replaces_no_text(notice):
+    story = edit([notice])
     assert (story.body, find_notes(story)) == ("\n\n".join(STORY), [])
 
 

@@ -65,7 +65,7 @@ def _convert(caveat: Caveat, headline: ShownStory, shown: Story, story: Story) -
 
 
 def _is_aside(caveat: Caveat, story: Story) -> bool:
-    """Return whether a quoted note of a story is a mere "Update" line, an advisory or the like."""
+    """Return whether a quoted note of a story is a mere "Update" line or the like."""
     return any(sanitize(note.text) == caveat.text and not note.is_about_article for note in find_notes(story))
 
 
