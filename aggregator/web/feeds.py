@@ -93,7 +93,7 @@ class StoryFeed:
 def get_search_feed(
     form: FeedFormat, params: Annotated[SearchParams, Query()], context: CurrentContext, request: Request
 ) -> Response:
-    """Serve a feed of the newest stories of a search, whatever `sort` says. Stories are not grouped by event."""
+    """The newest stories of a search, whatever `sort` says. Stories are not grouped by event."""  # noqa: D401
     newest_first = params.model_copy(update={"sort": "newest"})
     result = run_search(
         newest_first, context.without_guesses, limit=STORIES_PER_FEED, highlighted=False, is_by_event=False
@@ -104,7 +104,7 @@ def get_search_feed(
 
 @router.get("/celebrities/{slug}.{form}", response_class=Response, responses=_RESPONSES, summary="A celebrity's feed")
 def get_celebrity_feed(slug: Slug, form: FeedFormat, context: CurrentContext, request: Request) -> Response:
-    """Serve a feed of the newest stories that name a celebrity, without duplicates."""
+    """The newest stories that name a celebrity, without duplicates."""  # noqa: D401
     person = context.person(slug)
     result = _find_newest(context, context.person_query(person))
     return _feed_response(person.name, f"/celebrities/{person.id}", result, form, request, context)
@@ -112,10 +112,7 @@ def get_celebrity_feed(slug: Slug, form: FeedFormat, context: CurrentContext, re
 
 @router.get("/threads/{key}.{form}", response_class=Response, responses=_RESPONSES, summary="A thread's feed")
 def get_thread_feed(key: ThreadId, form: FeedFormat, context: CurrentContext, request: Request) -> Response:
-    """Serve a feed of the newest stories of a thread, without duplicates.
-
-    The feed follows the thread if that merges into another.
-    """
+    """The newest stories of a running story, without duplicates. It follows the thread if that merges into another."""  # noqa: D401
     thread = load_thread(context, key)
     result = _find_newest(context, Exact("thread", thread.id))
     return _feed_response(thread.credited_title, f"/threads/{thread.id}", result, form, request, context)
