@@ -44,6 +44,7 @@ def test_the_opening_name_has_died(title: str) -> None:
         "Odalys, 60, attends funeral of Bob Smith, killed in crash",
         "Odalys, Tavian and more stars on the drummer, dead at 80",
         "Odalys, Tavian Praise Late Drummer, Dead at 80",
+        "Odalys, Tavian Lose Drummer, Dead at 80",
     ],
 )
 def test_somebody_else_has_died(title: str) -> None:
