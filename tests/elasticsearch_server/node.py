@@ -55,6 +55,12 @@ _FAST_START_OPTIONS = (
     # Less memory is touched, and in larger pages. Only a JVM for Linux knows the last option.
     "-Xmn96m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"
 )
+# These bring the optimising compiler back, with limits that halve its time. Requests then take a third less CPU time,
+# which pays for the compiler after about a hundred tests.
+_BUSY_OPTIONS = (
+    "-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 "
+    "-XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0"
+)
 # The serial collector leaves garbage until the heap is full, at which the server would begin to refuse requests.
 _FAST_START_SETTINGS = {"indices.breaker.total.use_real_memory": "false"}
 # Stops the server when its standard input is closed, which happens however this process ends.
@@ -124,6 +130,7 @@ def start(
     port: int = 0,
     leashed: bool = False,
     lasting: bool = False,
+    busy: bool = False,
     settings: Mapping[str, str] | None = None,
     limit_s: float = START_TIMEOUT_S,
 ) -> Node:
@@ -132,6 +139,7 @@ def start(
     port: 0 for any free port.
     leashed: stop the server when this process ends.
     lasting: use the production JVM options, which start more slowly but run faster.
+    busy: a server that is not lasting will serve hundreds of tests.
     settings: added to the settings of a single node, or replacing them.
     limit_s: how long to wait for the server.
     Raises Missing, NotStarted.
@@ -145,11 +153,12 @@ def start(
         if user:
             shutil.chown(path, user, user)
     prefix = distribution.variable_prefix
+    options = f"{_FAST_START_OPTIONS} {_BUSY_OPTIONS}" if busy else _FAST_START_OPTIONS
     environment = {
         "PATH": os.environ.get("PATH", os.defpath),
         "HOME": str(folder),
         f"{prefix}_JAVA_HOME": str(java),
-        f"{prefix}_JAVA_OPTS": f"-Xms{heap_mb}m -Xmx{heap_mb}m {'' if lasting else _FAST_START_OPTIONS}",
+        f"{prefix}_JAVA_OPTS": f"-Xms{heap_mb}m -Xmx{heap_mb}m {'' if lasting else options}",
         "CLI_JAVA_OPTS": "-XX:TieredStopAtLevel=1",  # for Elasticsearch's launcher, which is a JVM too
         f"{prefix}_PATH_CONF": str(folder / "config"),
         f"{prefix}_TMPDIR": str(folder / "tmp"),

@@ -44,8 +44,10 @@ def server(distribution: Distribution = ELASTICSEARCH, *, lasting: bool = False,
         fcntl.flock(users, fcntl.LOCK_SH)
         fcntl.flock(starting, fcntl.LOCK_EX)
         address = folder / "address"
-        own_node = None if address.exists() else start(folder / "node", distribution, leashed=True, lasting=lasting)
-        if own_node:
+        own_node = None
+        if not address.exists():
+            is_busy = distribution is ELASTICSEARCH  # only the contract tests run on the others
+            own_node = start(folder / "node", distribution, leashed=True, lasting=lasting, busy=is_busy)
             address.write_text(own_node.url)
         fcntl.flock(starting, fcntl.LOCK_UN)
         try:
