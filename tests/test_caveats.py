@@ -2,6 +2,7 @@
 
 from contextlib import closing
 from dataclasses import replace
+from functools import cache
 from io import BytesIO
 
 import pytest
@@ -159,9 +160,10 @@ def people_file(tmp_path_factory):
 @pytest.mark.parametrize(("kind", "view"), VIEWS)
 def test_a_view_has_the_caveat_of_each_headline(views, kind, view, people_file, monkeypatch):
     monkeypatch.setenv("AGGREGATOR_PEOPLE_FILE", str(people_file))
+    get_view = cache(getattr(views, kind))  # a list of all events is the same for each situation
     for name, (claim, later) in SITUATIONS.items():
         id = story_id(f"{name} {claim}")
-        text = getattr(views, kind)(view.format(person=make_named_person(name).id, story=id, thread=id[:12]))
+        text = get_view(view.format(person=make_named_person(name).id, story=id, thread=id[:12]))
         assert (f"{name} {later}" if later else "Unnamed source") in text
 
 

@@ -17,6 +17,7 @@ from tests.support.ports import find_free_ports
 from tests.support.waiting import WAIT_LIMIT_S
 
 
+@pytest.mark.usefixtures("small_gazetteer_in_commands")
 def test_serve_runs_until_it_is_interrupted(populated_dir: Path) -> None:
     command = [sys.executable, "-m", "aggregator", "serve", "--port", f"{find_free_ports(1)}"]
     with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as process:
