@@ -93,8 +93,9 @@ def code_signature(stages: Sequence[ReadStage] = ()) -> list[tuple[int, int]]:
 
 
 def _program_files() -> Iterator[str]:
-    for folder, _, names in os.walk(Path(__file__).parents[2]):
-        yield from (f"{folder}/{name}" for name in names if ".pyc" not in name)
+    for folder, subfolders, names in os.walk(Path(__file__).parents[2]):
+        subfolders[:] = (name for name in subfolders if name != "__pycache__")
+        yield from (f"{folder}/{name}" for name in names)
 
 
 def _stage_files(stages: Sequence[ReadStage]) -> Iterator[str]:
