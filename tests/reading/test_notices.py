@@ -65,6 +65,8 @@ NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("retraction", "Editor's note: This article did not meet our editorial standards and has been retracted."),
     ("retraction", "UPDATE (May 4, 3:15 pm): This story has been withdrawn by the agency."),
     ("retraction", "The claim was false. This story was later retracted."),
+    ("retraction", "We could not verify the claims. This article was subsequently retracted."),
+    ("retraction", "The story contained several errors. This story has since been retracted."),
     ("retraction", "We published a claim that was false. This story was later retracted."),
     ("retraction", "This story was wrong and was later withdrawn."),
     ("retraction", "This story made claims that were false and was retracted."),
@@ -90,6 +92,9 @@ NON_NOTICES = (
     "A gossip site had her down as broke last year. This story was later retracted.",
     "We reported that the Clarion had called her a thief. This story was later retracted.",
     "A gossip site spread a hoax about her. This story was later retracted.",
+    "The story was fabricated by the Daily Globe. This story was later retracted.",
+    "A site invented a hoax. This story was later retracted.",
+    "A blog made false claims about her. This story was later withdrawn.",
     "According to the Courier, she had sunk a yacht. This story has since been retracted.",
     "This story was quickly withdrawn after lawyers wrote to the paper.",
     "In March, the Sunday Clarion called her a thief on its front page. This story has since been retracted.",
@@ -213,7 +218,12 @@ def test_the_place_of_a_paragraph_tells_which_story_it_means(line, place, is_not
 
 @pytest.mark.parametrize("place", [0, 2, 4])
 @pytest.mark.parametrize(
-    "line", ["The claim was false. This story was retracted.", "This article was later retracted."]
+    "line",
+    [
+        "The claim was false. This story was retracted.",
+        "This article was later retracted.",
+        "The error was spread by an agency. This story has been retracted.",
+    ],
 )
 def test_a_plain_retraction_counts_wherever_it_stands(line, place) -> None:
     body = [*STORY[:place], line, *STORY[place:]]
