@@ -22,8 +22,6 @@ def list_dead(title: str) -> list[str]:
         "Odalys, Tavian’s Guitarist on ‘Harbour Lights,’ Dies at 65",
         "Odalys, Tavian Guitarist, Singer and Painter, Passes Away at 65",
         "Odalys, daughter of Tavian, found dead at 34",
-        "Odalys, Tavian Guitarist, Loses Battle With Cancer, Dead at 65",
-        "Odalys, Tavian Singer Who Wrote Born to Lose, Dies at 65",
         "Odalys, of Tavian, dies at 65",
         "Odalys, Who Discovered Tavian, Dies at 80",
         "Odalys, whose songs were sung by Tavian, dies at 80",

@@ -50,8 +50,8 @@ def _may_take_back(other: Story, story: Story) -> bool:
 
 
 def _may_deny_death(other: Story, death: Story) -> bool:
-    """Return whether another headline on the person has words such as "death hoax". Tributes often have a "not"."""
-    return share_people(other, death) and has_wording(other.title, "survival")
+    """Return whether another headline on the person has a word such as "hoax". Tributes have a "not" too often."""
+    return share_people(other, death) and has_wording(other.title, "doubted death")
 
 
 def _rate_news(story: Story, ids: Collection[str]) -> Gravity:
