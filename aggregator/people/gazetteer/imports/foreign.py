@@ -127,7 +127,7 @@ def _read_json_rows(file: TextIO, path: Path) -> Iterator[Row]:
             yield InvalidRow(number, "is empty or not a JSON object")
         else:
             fields = {name: _cell_text(value) for name, value in item.items()}
-            yield _parse_person(number, TableRow(0, tables.map_fields(fields, COLUMNS)))
+            yield _parse_person(number, TableRow(0, tables.map_fields(fields, COLUMNS), cells=fields))
 
 
 def _stream_json_array(file: TextIO, path: Path) -> Iterator[Any]:
@@ -150,10 +150,7 @@ def _cell_text(value: object) -> str:
 
 
 def _parse_person(number: int, row: TableRow) -> Row:
-    person, name = row.text("person"), row.text("name")
-    has_name = any(map(str.isalpha, name))  # a column "Stars" may hold ratings
-    if not (has_name or person):  # beside a name, the client may be a company
-        name = row.text("client") or name
+    person, name = row.text("person"), _read_name(row)
     if _has_several_people(row, name):
         return InvalidRow(number, f"has several names: {name[:80]!r}; give each person a row", row.line)
     item = _WIKIDATA_ITEM.fullmatch(person or row.text("qid"))
@@ -194,11 +191,26 @@ def _parse_person(number: int, row: TableRow) -> Row:
     )
 
 
+def _read_name(row: TableRow) -> str:
+    """Return the row's name, or an empty string if that is in the column "Person"."""
+    person, name = row.text("person"), row.text("name")
+    if not person:
+        return name or row.text("client")  # beside a name, the client may be a company
+    if _is_under_plural(row, name) and not _WIKIDATA_ITEM.fullmatch(person):  # "Artists" may be the person's band
+        return ""
+    return name
+
+
 def _has_several_people(row: TableRow, name: str) -> bool:
     """Return whether the name is a list under a header such as "Artists". Elsewhere a comma follows the surnames."""
     if not plain_lists.TWO_NAMES.search(name[: 2 * LONGEST_NAME]):
         return False
-    return any(tables.is_plural_header(header) and text == name for header, text in row.cells.items())
+    return _is_under_plural(row, name)
+
+
+def _is_under_plural(row: TableRow, text: str) -> bool:
+    """Return whether a cell with this text has a header in the plural."""
+    return any(cell == text and tables.is_plural_header(header) for header, cell in row.cells.items())
 
 
 def _parse_occupations(cells: Sequence[str]) -> tuple[str, ...]:
