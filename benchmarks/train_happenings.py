@@ -19,7 +19,7 @@ from benchmarks.training import add_check_option, require_scikit_learn, save_wei
 from benchmarks.year import read_labels
 
 FOLDS = 10
-INVERSE_PENALTY = 0.3
+PENALTY = 10 / 3
 # A word or a feature is kept only if it occurs with this many people, so that none identifies a person or a headline.
 MIN_PEOPLE = 4
 MIN_WEIGHT = 0.01
@@ -79,7 +79,7 @@ def train(proposals: Sequence[Proposal], vocabulary: frozenset[str]) -> Happenin
     matrix.sort_indices()
     columns = []
     for labels in ([proposal.is_own for proposal in proposals], [proposal.is_news for proposal in proposals]):
-        model = LogisticRegression(C=INVERSE_PENALTY, fit_intercept=False, solver="newton-cg", tol=1e-8)
+        model = LogisticRegression(alpha=PENALTY, fit_intercept=False, solver="newton-cg", tol=1e-8)
         columns.append([round(float(weight), 2) + 0.0 for weight in model.fit(matrix, labels).coef_[0]])
     rows = zip(vectorizer.feature_names_, *columns, strict=True)
     weights = {feature: (own, news) for feature, own, news in rows if max(abs(own), abs(news)) > MIN_WEIGHT}
