@@ -17,7 +17,6 @@ _RELATIVE_CLAUSE = re.compile(r"\b(?:who|whose|that|known)\b[^,]*")
 _OWNED = re.compile(r"\bwhose (?P<words>(?:\S+ ){1,4}?)(?P<name>person\d+)(?:, [^,]+)?$")  # "whose son OTHER"
 _LIST = re.compile(r"(?:(?:and |& )?(?:his |her )?(?:(?!of )[\w-]+ )?person\d+,? ?)+")  # "wife OTHER", "B and C"
 _LAST_APPOSITION = re.compile(r", person\d+$")  # "B's drummer, C"
-_AGE_BEFORE_NEWS = re.compile(r"\d+, (?!person\d)")  # "NAME, 60, attends funeral of B, killed in crash"
 _NEW_CLAUSE = re.compile(r"\b(?:as|but)\b|[:|–—]")
 
 
@@ -57,7 +56,7 @@ def _is_description(text: str, *, has_finite_verb: bool) -> bool:
         return False
     if _LAST_APPOSITION.search(text):
         return False
-    if not has_finite_verb and _AGE_BEFORE_NEWS.match(text):
+    if not has_finite_verb and "," in text:  # "A, BAND singer, buries father, dead at 80"
         return False
     *_, last_word = text.split()
     may_list_subjects = bool(_NAME.match(text)) or text[0].isdigit()

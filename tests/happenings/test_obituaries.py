@@ -45,6 +45,8 @@ def test_the_opening_name_has_died(title: str) -> None:
         "Odalys, Tavian and more stars on the drummer, dead at 80",
         "Odalys, Tavian Praise Late Drummer, Dead at 80",
         "Odalys, Tavian Lose Drummer, Dead at 80",
+        "Odalys, Tavian Bid Farewell to Drummer, Dead at 80",
+        "Odalys, Tavian Singer, Buries Father, Dead at 80",
     ],
 )
 def test_somebody_else_has_died(title: str) -> None:
