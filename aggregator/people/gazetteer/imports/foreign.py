@@ -143,7 +143,9 @@ def _stream_json_array(file: TextIO, path: Path) -> Iterator[Any]:
 
 
 def _cell_text(value: object) -> str:
-    """Return the text of a plain JSON value, or of a SPARQL binding ({type, value})."""
+    """Return the text of a plain JSON value, of a list, or of a SPARQL binding ({type, value})."""
+    if isinstance(value, list):
+        return ";".join(map(str, value))
     if isinstance(value, dict):
         value = value.get("value")
     return "" if value is None else str(value)
@@ -195,7 +197,8 @@ def _read_name(row: TableRow) -> str:
     """Return the row's name, or an empty string if that is in the column "Person"."""
     person, name = row.text("person"), row.text("name")
     if not person:
-        return name or row.text("client")  # beside a name, the client may be a company
+        has_name = any(map(str.isalpha, name))  # a column "Persons" may hold numbers
+        return name if has_name else row.text("client") or name  # beside a name, the client may be a company
     if _is_under_plural(row, name) and not _WIKIDATA_ITEM.fullmatch(person):  # "Artists" may be the person's band
         return ""
     return name
