@@ -115,7 +115,8 @@ def _reports_same_relative(story: Story, earlier: Story) -> bool:
 
     "NAME's daughter dies" has no mention of a death, because it is not that of NAME.
     """
-    if not _presumes_death(earlier) or not has_wording(earlier.title, "announcement") or _major_mentions(earlier):
+    is_announced = has_wording(earlier.title, "announcement") or has_wording(earlier.title, "has died")
+    if not _presumes_death(earlier) or not is_announced or _major_mentions(earlier):
         return False
     return not _relatives(story).isdisjoint(_relatives(earlier))
 
