@@ -2,7 +2,8 @@
 
 own        of the people with a story about them, those with a link to such a story
 mentioned  of the people who were only mentioned, those with a link to a story that mentions them
-whose      of the items (linked headlines), those with the name of one of their people in their text or heading
+whose      of the items (linked headlines), those with the name of one of their people in their text or heading.
+           A headline without a tag doesn't count if the digest says that somebody else may be meant
 none       of the people without a story, those in a paragraph that says "no story"
 false      people who stand there although a story of that day names them
 twice      items whose story is already an item under the same name
@@ -23,6 +24,7 @@ LINK = re.compile(r"\[(?P<text>(?:\\.|[^\]\\])*)\]\((?P<url>[^)\s]+)\)")
 _BLOCK_END = re.compile(r"\n\s*\n|\n(?=\s*[-#] )")
 _LABEL = re.compile(r"\s*- \*\*[^*]+:\*\*")  # the names before a mention
 _NO_STORY = re.compile(r"\bno story\b", re.IGNORECASE)
+_UNTAGGED = "Somebody else may be meant"
 
 Row = Mapping[str, Any]  # a story as `export` has it
 
@@ -62,7 +64,8 @@ class DigestScorer:
         for item in items:
             people = [name for id, name in names.items() if id in list_roles(item.story)]
             is_named = any(_has_name(item.text, name) or has_words(item.heading, name) for name in people)
-            self._count("whose", is_named, item.story["title"])
+            if people or _UNTAGGED not in item.text:
+                self._count("whose", is_named, item.story["title"])
             label = _LABEL.match(item.text)
             place = (item.heading, label[0] if label else "", item.story["id"])
             self._count("twice", place not in seen, item.story["title"])
