@@ -10,6 +10,7 @@ from aggregator.happenings.rules import OF_COUPLES, HappeningMention
 from aggregator.model import Story
 from aggregator.search.headlines.wording import has_wording
 from aggregator.search.sourcing.denials import is_denial
+from aggregator.search.turns.grave_reversals import has_words_of_announcement
 from aggregator.search.turns.reversals import PAUSE, is_reversal
 from aggregator.search.turns.undoing import DISTINCT_HAPPENINGS, has_same_people
 
@@ -115,8 +116,7 @@ def _reports_same_relative(story: Story, earlier: Story) -> bool:
 
     "NAME's daughter dies" has no mention of a death, because it is not that of NAME.
     """
-    is_announced = has_wording(earlier.title, "announcement") or has_wording(earlier.title, "has died")
-    if not _presumes_death(earlier) or not is_announced or _major_mentions(earlier):
+    if not _presumes_death(earlier) or not has_words_of_announcement(earlier.title) or _major_mentions(earlier):
         return False
     return not _relatives(story).isdisjoint(_relatives(earlier))
 

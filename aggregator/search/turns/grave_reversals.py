@@ -84,7 +84,12 @@ def states_death(story: Story) -> bool:
     if _find_dead(story):
         return True
     is_stated = any(mention.kind == "death" and mention.is_stated for mention in happening_mentions(story))
-    return is_stated and (has_wording(story.title, "announcement") or has_wording(story.title, "has died"))
+    return is_stated and has_words_of_announcement(story.title)
+
+
+def has_words_of_announcement(title: str) -> bool:
+    """Return whether a headline about a death is worded as its first report, such as "dies at 80" or "found dead"."""
+    return has_wording(title, "announcement") or has_wording(title, "has died")
 
 
 def presumes_death(title: str) -> bool:
