@@ -109,7 +109,11 @@ def test_an_arrest_that_was_denied_is_not_the_subject(agency, denial, is_one_eve
 
 @pytest.mark.parametrize(
     ("later", "is_subject"),
-    [(f"{STAR} falls victim to death hoax", False), (f"Stars pay tribute to {STAR}", True)],
+    [
+        (f"{STAR} falls victim to death hoax", False),
+        (f"{STAR} hit by cruel hoax", False),
+        (f"Stars pay tribute to {STAR}", True),
+    ],
 )
 def test_a_word_of_doubt_keeps_a_death_out_of_the_subject_and_a_tribute_does_not(agency, later, is_subject):
     death = make_report("port", f"{STAR} {DEATH}", NIGHT - HOUR)
